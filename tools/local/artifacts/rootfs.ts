@@ -48,6 +48,8 @@ export interface RootFilesystem {
 
 // With /proc mounted, because programs such as java read their own path from it.
 const ISOLATED = ["unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc"] as const;
+// The machine's values may name folders that the file system does not have.
+const INSIDE = { PATH: "/usr/sbin:/usr/bin:/sbin:/bin", TMPDIR: "/tmp" };
 
 /** Digests of the project files that a file system uses; undefined if it uses none. */
 export function projectInputs({ maven = {}, npm = {}, pip = {}, copies = {} }: RootFilesystem): Inputs | undefined {
@@ -110,7 +112,7 @@ export async function assemble(
   }
   for (const command of setup) {
     log.note(`running ${path.basename(command[0])}`);
-    await run(log, { argv: [...ISOLATED, `--root=${root}`, ...command] });
+    await run(log, { argv: [...ISOLATED, `--root=${root}`, ...command], env: INSIDE });
   }
 }
 

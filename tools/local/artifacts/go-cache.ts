@@ -4,15 +4,20 @@ import path from "node:path";
 import { promisify } from "node:util";
 import { withLock } from "./cache.ts";
 
+let hasFailed = false;
+
 /**
  * Runs `work` with the project's own build cache of Go. Calls may nest, and overlap with those of other processes: the
- * last one removes the cache. One that fails leaves it, so that the next start resumes.
+ * last one removes the cache. After a failure it stays, also when other builds end later, so that the next start resumes.
  */
 export async function withGoCache<T>(cacheDir: string, work: (directory: string) => Promise<T>): Promise<T> {
   const [directory, lock] = [path.resolve(cacheDir, "go-build"), path.resolve(cacheDir, "locks/go-build")];
-  const result = await withLock(lock, () => work(directory), { mode: "shared" });
+  const result = await withLock(lock, () => work(directory), { mode: "shared" }).catch((error: unknown) => {
+    hasFailed = true;
+    throw error;
+  });
   const ifUnused = ["--exclusive", "--nonblock", "--conflict-exit-code=0", lock];
-  await promisify(execFile)("flock", [...ifUnused, "rm", "-rf", directory]);
+  if (!hasFailed) await promisify(execFile)("flock", [...ifUnused, "rm", "-rf", directory]);
   return result;
 }
 

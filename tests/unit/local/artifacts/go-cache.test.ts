@@ -22,6 +22,8 @@ test("a build that fails leaves its packages to the next one", async () => {
     compile(directory).then(() => Promise.reject(new Error("full"))),
   );
   await expect(failing).rejects.toThrow("full");
+  // One that ran beside it, and ends later.
+  await withGoCache(cacheDir, compile);
   expect(isCompiled()).toBe(true);
 });
 

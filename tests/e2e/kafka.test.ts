@@ -132,7 +132,8 @@ describe("a producer with acks=all", () => {
     await continues();
   });
 
-  test.each(brokers)("continues when the broker process in $name is killed and restarts", async (broker) => {
+  // With the next test each broker fails once, and so the active controller too.
+  test.each(brokers.slice(1))("continues when the broker process in $name is killed and restarts", async (broker) => {
     const { pid, name } = await containerProcess(broker, "kafka");
     expect(name).toBe("java");
     process.kill(pid, "SIGKILL");

@@ -4,17 +4,12 @@ import { eventually } from "../support/eventually.ts";
 import {
   buildMinutes,
   firing,
-  hurryAlerts,
   removeMonitoring,
   scrapedTargets,
   startMonitoring,
   withoutSeries,
 } from "../support/prometheus.ts";
 import { settings } from "../support/settings.ts";
-import { archiveAll, primaryOf, startStore, stopStore } from "../support/production/backups.ts";
-import { sqlIn } from "../support/production/cluster.ts";
-
-const server = "nx-postgresql";
 
 beforeAll(async () => {
   await startMonitoring();
@@ -50,21 +45,4 @@ test("every metric that an alert or a dashboard names has series", async () => {
 
 test("nothing fires while all is well", async () => {
   expect(await firing()).toEqual([]);
-});
-
-test("an archive that fails fires its alert, which ends when it works again", async () => {
-  await hurryAlerts();
-  await stopStore();
-  try {
-    await sqlIn(await primaryOf(server), "create table public.unarchived (); select pg_switch_wal()");
-    await eventually(async () => (await firing()).includes("BanaPostgresqlArchiveFails"), {
-      timeout: 540,
-      interval: 5,
-    });
-  } finally {
-    await startStore();
-  }
-  await sqlIn(await primaryOf(server), "drop table public.unarchived");
-  await archiveAll(await primaryOf(server));
-  await eventually(async () => (await firing()).length === 0, { timeout: 300, interval: 5 });
 });

@@ -1,8 +1,7 @@
 /** The stores that have two implementations, each by that of the settings. A marker refuses a change before anything is created. */
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi } from "./cluster/api.ts";
-import { backupStore } from "./settings/index.ts";
-import type { ServerName, Settings } from "./settings/index.ts";
+import { backupStore, type ServerName, type Settings } from "./settings/index.ts";
 import type { KafkaStore, PostgresqlStore } from "./contract/stores.ts";
 import { debezium } from "./debezium/endpoint.ts";
 import { connector } from "./debezium/pods.ts";

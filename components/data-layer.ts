@@ -1,7 +1,6 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { monitoringInUse, storeInUse } from "./settings/index.ts";
-import type { ServerName, Settings } from "./settings/index.ts";
+import { monitoringInUse, storeInUse, type ServerName, type Settings } from "./settings/index.ts";
 import { captureUser, kafkaStore, postgresqlStore } from "./chosen-stores.ts";
 import { openClusterApi, type ClusterApi } from "./cluster/api.ts";
 import type { Connection } from "./contract/connection.ts";

@@ -1,7 +1,6 @@
 /** What comes before `new DataLayer`: the settings, the manifests of operators, and what the cluster has. */
 import { openClusterApi } from "./cluster/api.ts";
-import { checkDeletions, liveClusters, livePrimary } from "./data-layer.ts";
-import type { DataLayerArgs } from "./data-layer.ts";
+import { checkDeletions, liveClusters, livePrimary, type DataLayerArgs } from "./data-layer.ts";
 import { capture } from "./debezium/capture/pods.ts";
 import { applicationUser } from "./kafka/user.ts";
 import { withDiscovery } from "./monitoring/discovery.ts";
@@ -13,8 +12,7 @@ import { findDataLayer } from "./ownership/live-layer.ts";
 import { withApiServer } from "./preflight/api-server.ts";
 import { throwWithoutStack } from "./preflight/explained.ts";
 import { requirePulumi } from "./preflight/pulumi-version.ts";
-import { readSettings as parseSettings } from "./settings/index.ts";
-import type { Settings } from "./settings/index.ts";
+import { readSettings as parseSettings, type Settings } from "./settings/index.ts";
 
 /**
  * Reads the data layer's settings from a stack's configuration.

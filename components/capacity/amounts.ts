@@ -34,7 +34,7 @@ export const fitsInto = (part: Amounts, whole: Amounts): boolean =>
 /** @throws Error if it is not a quantity: the settings refuse such ones before */
 export function amountOf(quantity: string | number): number {
   const amount = parseQuantity(String(quantity));
-  if (amount === undefined) throw new Error(`${String(quantity)} is not a Kubernetes quantity`);
+  if (amount === undefined) throw new Error(`${quantity} is not a Kubernetes quantity`);
   return amount;
 }
 

@@ -1,9 +1,7 @@
 import type { ResourceSettings } from "../settings/index.ts";
 import { amountOf } from "./amounts.ts";
-import { podAmounts } from "./pod-amounts.ts";
-import type { Container, PodSpec } from "./pod-amounts.ts";
-import { kindOf, metadataOf } from "./workload.ts";
-import type { PlannedResource, Workload } from "./workload.ts";
+import { podAmounts, type Container, type PodSpec } from "./pod-amounts.ts";
+import { kindOf, metadataOf, type PlannedResource, type Workload } from "./workload.ts";
 
 interface ClusterSpec {
   readonly instances: number;

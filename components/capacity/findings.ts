@@ -1,7 +1,6 @@
 import { setCommand, settingAt } from "../settings/commands.ts";
 import { amountOf, bytes, cores, fitsInto, highest, none, total } from "./amounts.ts";
-import { nodesNeeded, withoutPlace, withoutPlaceDuringUpdate } from "./placement.ts";
-import type { Nodes, Unplaced } from "./placement.ts";
+import { nodesNeeded, withoutPlace, withoutPlaceDuringUpdate, type Nodes, type Unplaced } from "./placement.ts";
 import type { Pool } from "./pools.ts";
 import { sumOf } from "./sums.ts";
 
@@ -25,7 +24,7 @@ const nodesOf = ({ declared: { nodes } }: DeclaredPool): Nodes => ({
 function described({ workload: { name, ends, pods: all, apart }, pods, isSurge }: Unplaced): string {
   if (ends) return `Job ${name}`;
   if (isSurge) return `one more of ${name}, which an update starts before it stops an old one`;
-  return `${String(pods)} of ${name}${apart && all > 1 ? ", whose pods need a node each" : ""}`;
+  return `${pods} of ${name}${apart && all > 1 ? ", whose pods need a node each" : ""}`;
 }
 
 const list = (unplaced: readonly Unplaced[]) => unplaced.map(described).join("; ");
@@ -47,7 +46,7 @@ function fix(pool: DeclaredPool): string {
   const largest = pool.workloads.map(({ pod }) => pod.requests).reduce(highest, none);
   const larger = [
     ...(largest.cpu > size.cpu ? [set(pool, "cpu", cores(largest.cpu))] : []),
-    ...(largest.memory > size.memory ? [set(pool, "memory", `${String(Math.ceil(largest.memory / 2 ** 20))}Mi`)] : []),
+    ...(largest.memory > size.memory ? [set(pool, "memory", `${Math.ceil(largest.memory / 2 ** 20)}Mi`)] : []),
   ];
   const names = pool.workloads.filter(({ pod }) => !fitsInto(pod.requests, size)).map(({ name }) => name);
   return (
@@ -74,7 +73,7 @@ function warningsOf(pool: DeclaredPool): string[] {
   if (unplaced.length === 0 || needed === undefined) return [];
   return [
     `${declaration(pool)} has a place for all pods only while no node is down. Without one, these would wait for ` +
-      `it: ${list(unplaced)}. With ${String(needed + 1)} nodes, all pods would have a place`,
+      `it: ${list(unplaced)}. With ${needed + 1} nodes, all pods would have a place`,
   ];
 }
 

@@ -1,8 +1,6 @@
 import { amountOf } from "./amounts.ts";
-import { podAmounts } from "./pod-amounts.ts";
-import type { PodSpec } from "./pod-amounts.ts";
-import { kindOf, metadataOf } from "./workload.ts";
-import type { PlannedResource, Workload } from "./workload.ts";
+import { podAmounts, type PodSpec } from "./pod-amounts.ts";
+import { kindOf, metadataOf, type PlannedResource, type Workload } from "./workload.ts";
 
 interface Spec {
   readonly replicas?: number;

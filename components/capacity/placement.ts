@@ -1,6 +1,5 @@
 /** Whether pods have a place on a pool's nodes, by what they request. */
-import { fitsInto, minus } from "./amounts.ts";
-import type { Amounts } from "./amounts.ts";
+import { fitsInto, minus, type Amounts } from "./amounts.ts";
 import type { Workload } from "./workload.ts";
 
 interface Node {

@@ -1,5 +1,4 @@
-import { amountOf, highest, none, plus, total } from "./amounts.ts";
-import type { Amounts } from "./amounts.ts";
+import { amountOf, highest, none, plus, total, type Amounts } from "./amounts.ts";
 import type { PodAmounts } from "./workload.ts";
 
 type Quantities = Readonly<Partial<Record<"cpu" | "memory", string | number>>>;

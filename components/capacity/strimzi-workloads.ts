@@ -1,8 +1,7 @@
 import type { ResourceSettings } from "../settings/index.ts";
 import { amountOf } from "./amounts.ts";
 import { podAmounts } from "./pod-amounts.ts";
-import { metadataOf } from "./workload.ts";
-import type { PlannedResource, Workload } from "./workload.ts";
+import { metadataOf, type PlannedResource, type Workload } from "./workload.ts";
 
 interface PodTemplate {
   readonly affinity?: {

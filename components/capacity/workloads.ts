@@ -2,8 +2,7 @@ import { podMakers } from "../kubernetes/pod-makers.ts";
 import { clusterWorkload, poolerWorkload } from "./cloudnative-pg-workloads.ts";
 import { kubernetesWorkload } from "./kubernetes-workloads.ts";
 import { kafkaWorkloads, nodePoolWorkload } from "./strimzi-workloads.ts";
-import { kindOf, metadataOf } from "./workload.ts";
-import type { PlannedResource, Workload } from "./workload.ts";
+import { kindOf, metadataOf, type PlannedResource, type Workload } from "./workload.ts";
 
 /**
  * The workloads that the planned resources make.

@@ -61,6 +61,6 @@ export async function execute(route: Route, place: Place, command: Command): Pro
 
 const noAnswer = ({ namespace, pod, container }: Place, purpose: string, timeoutMs: number) =>
   new NoAnswer(
-    `pod ${pod} did not answer in ${String(timeoutMs / 1000)} s when asked to ${purpose}. See why: ` +
+    `pod ${pod} did not answer in ${timeoutMs / 1000} s when asked to ${purpose}. See why: ` +
       `\`kubectl logs --namespace ${namespace} ${pod} --container ${container} --tail 20\`. Repeat the update when it answers`,
   );

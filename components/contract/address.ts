@@ -7,4 +7,4 @@ export interface Address {
 }
 
 /** "HOST:PORT" */
-export const hostAndPort = ({ host, port }: Address): string => `${host}:${String(port)}`;
+export const hostAndPort = ({ host, port }: Address): string => `${host}:${port}`;

@@ -1,5 +1,4 @@
-import { serviceHost } from "./names.ts";
-import type { Namespace } from "./names.ts";
+import { serviceHost, type Namespace } from "./names.ts";
 
 type Labels = Readonly<Record<string, string>>;
 type Ports = Readonly<Record<string, number>>;

@@ -1,8 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { DebeziumSettings, NodePool } from "../settings/index.ts";
-import { connectionTo } from "../contract/connection.ts";
-import type { Check, Connection } from "../contract/connection.ts";
+import { connectionTo, type Check, type Connection } from "../contract/connection.ts";
 import type { Credential } from "../contract/credential.ts";
 import type { CaptureStore, KafkaStore, PostgresqlStore } from "../contract/stores.ts";
 import { checksum, readFiles } from "../kubernetes/config-files.ts";
@@ -40,7 +39,7 @@ export interface DebeziumArgs {
 /** Debezium: captures changes of the application's tables and writes them to one Kafka topic per table. */
 export class Debezium extends pulumi.ComponentResource implements CaptureStore {
   readonly connections: readonly Connection[];
-  readonly connectorUrl = `http://${debezium.host}:${String(debezium.port)}/connectors/${connector}`;
+  readonly connectorUrl = `http://${debezium.host}:${debezium.port}/connectors/${connector}`;
 
   constructor(name: string, args: DebeziumArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Debezium", name, {}, opts);

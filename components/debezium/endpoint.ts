@@ -1,5 +1,4 @@
-import { withService } from "../contract/endpoint.ts";
-import type { Endpoint } from "../contract/endpoint.ts";
+import { withService, type Endpoint } from "../contract/endpoint.ts";
 
 const port = 8083;
 

@@ -4,8 +4,7 @@ import { parseQuantity } from "../settings/quantity.ts";
 import { portName } from "../contract/endpoint.ts";
 import type { KafkaStore, PostgresqlStore } from "../contract/stores.ts";
 import { fill } from "../kubernetes/config-files.ts";
-import { configFiles, scratch, secretFiles } from "../kubernetes/pod.ts";
-import type { JobPodArgs, PodArgs } from "../kubernetes/pod.ts";
+import { configFiles, scratch, secretFiles, type JobPodArgs, type PodArgs } from "../kubernetes/pod.ts";
 import { capture } from "./capture/pods.ts";
 import { debezium, registration } from "./endpoint.ts";
 
@@ -165,7 +164,7 @@ export function workerPod({ settings, image, pool, kafkaSecret, postgresql, chec
         // A restarted broker or database has a new address: the JVM would cache the old one for 30 s by default. Out of
         // memory, single threads die and the worker would stay half alive: it exits, and the container restarts.
         KAFKA_OPTS: "-Dsun.net.inetaddr.ttl=5 -XX:+ExitOnOutOfMemoryError",
-        WORKER: `http://localhost:${String(debezium.port)}`,
+        WORKER: `http://localhost:${debezium.port}`,
         CONNECTOR: connector,
         STATE: "/tmp",
         LOGS: logs,
@@ -211,7 +210,7 @@ export const registrationPod = ({ image, pool, checksums }: RegistrationPodArgs)
     image,
     command: ["sh", `${config}/register.sh`],
     env: {
-      WORKER: `http://${debezium.host}:${String(debezium.port)}`,
+      WORKER: `http://${debezium.host}:${debezium.port}`,
       CONNECTOR: connector,
       CONFIGURATION: `${config}/connector.json`,
     },

@@ -1,6 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { CredentialSecret } from "../passwords/credential-secret.ts";
-import type { CredentialSecretArgs } from "../passwords/credential-secret.ts";
+import { CredentialSecret, type CredentialSecretArgs } from "../passwords/credential-secret.ts";
 
 /** SASL mechanism of clients. */
 export const mechanism = "SCRAM-SHA-512";

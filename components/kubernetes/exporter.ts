@@ -1,11 +1,9 @@
 import * as k8s from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { NodePool, ResourceSettings } from "../settings/index.ts";
-import { portName } from "../contract/endpoint.ts";
-import type { Endpoint } from "../contract/endpoint.ts";
+import { portName, type Endpoint } from "../contract/endpoint.ts";
 import { commonLabels } from "../contract/names.ts";
-import { restrictedPod } from "./pod.ts";
-import type { InitContainerArgs, PodArgs } from "./pod.ts";
+import { restrictedPod, type InitContainerArgs, type PodArgs } from "./pod.ts";
 
 /** Pods whose metrics Prometheus reads. */
 export type MetricsEndpoint = Endpoint & { readonly ports: { readonly metrics: number } };
@@ -37,7 +35,7 @@ export function exporterPod(args: ExporterArgs): k8s.types.input.core.v1.PodTemp
   const { endpoint, settings, checksums = {}, volumes = {}, ...container } = args;
   const tcpCheck = { tcpSocket: { port: portName(endpoint, "metrics") } };
   const named = Object.entries(volumes).map(([path, volume], index) => ({
-    name: `files-${String(index)}`,
+    name: `files-${index}`,
     path,
     volume,
   }));

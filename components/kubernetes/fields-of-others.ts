@@ -10,7 +10,7 @@ export const keepFieldsOfOthers = (api: ClusterApi): pulumi.ResourceHook =>
     const object = newInputs as ObjectReference;
     const { managedFields = [] } = (await api.read(object))?.metadata ?? {};
     const operations = managedFields.flatMap(({ manager = "" }, index) => {
-      const field = `/metadata/managedFields/${String(index)}/manager`;
+      const field = `/metadata/managedFields/${index}/manager`;
       if (!manager.startsWith("kubectl")) return [];
       return [
         { op: "test", path: field, value: manager } as const,

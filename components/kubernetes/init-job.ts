@@ -1,9 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { commonLabels } from "../contract/names.ts";
-import type { Namespace } from "../contract/names.ts";
-import { restrictedJobPod } from "./pod.ts";
-import type { JobPodArgs } from "./pod.ts";
+import { commonLabels, type Namespace } from "../contract/names.ts";
+import { restrictedJobPod, type JobPodArgs } from "./pod.ts";
 
 export interface InitJobArgs {
   readonly namespace: Namespace;
@@ -28,7 +26,7 @@ export function initJob(name: string, args: InitJobArgs, opts: pulumi.CustomReso
     {
       ...opts,
       deleteBeforeReplace: true,
-      customTimeouts: { create: `${String(deadline + 60)}s`, update: `${String(deadline + 60)}s` },
+      customTimeouts: { create: `${deadline + 60}s`, update: `${deadline + 60}s` },
     },
   );
 }

@@ -2,8 +2,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { PodSettings } from "../settings/index.ts";
-import { commonLabels } from "../contract/names.ts";
-import type { Namespace } from "../contract/names.ts";
+import { commonLabels, type Namespace } from "../contract/names.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 type Template = Fields & { readonly metadata?: Fields; readonly spec?: Fields };

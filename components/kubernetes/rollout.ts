@@ -35,8 +35,8 @@ export function pendingRollout({ metadata, spec, status }: Workload): string | u
   const wanted = spec?.replicas ?? 1;
   const { observedGeneration = 0, replicas = 0, updatedReplicas = 0, readyReplicas = 0 } = status ?? {};
   if (observedGeneration < (metadata?.generation ?? 0)) return "the controller has not observed the change";
-  if (replicas !== wanted) return `${String(replicas)} of ${String(wanted)} pods exist`;
-  if (updatedReplicas < wanted) return `${String(updatedReplicas)} of ${String(wanted)} pods are updated`;
-  if (readyReplicas < wanted) return `${String(readyReplicas)} of ${String(wanted)} pods are ready`;
+  if (replicas !== wanted) return `${replicas} of ${wanted} pods exist`;
+  if (updatedReplicas < wanted) return `${updatedReplicas} of ${wanted} pods are updated`;
+  if (readyReplicas < wanted) return `${readyReplicas} of ${wanted} pods are ready`;
   return undefined;
 }

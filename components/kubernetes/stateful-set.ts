@@ -2,8 +2,7 @@ import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { Endpoint } from "../contract/endpoint.ts";
 import { disruptionBudget, metadataOf } from "./objects.ts";
-import { restrictedPod } from "./pod.ts";
-import type { PodArgs } from "./pod.ts";
+import { restrictedPod, type PodArgs } from "./pod.ts";
 import type { VolumeClaims } from "./volume-claims.ts";
 
 export interface StatefulSetArgs {
@@ -41,7 +40,7 @@ interface Scaled {
 export function refuseScaleDown(name: string, reason: string, before: Scaled, after: Scaled): void {
   const [now, wanted] = [before.spec?.replicas ?? 0, after.spec?.replicas ?? 0];
   if (wanted < now) {
-    throw new Error(`${name} has ${String(now)} pods and cannot be scaled down to ${String(wanted)}: ${reason}`);
+    throw new Error(`${name} has ${now} pods and cannot be scaled down to ${wanted}: ${reason}`);
   }
 }
 
@@ -49,7 +48,7 @@ export function refuseScaleDown(name: string, reason: string, before: Scaled, af
 export function refuseScaleUpFromOne(name: string, reason: string, before: Scaled, after: Scaled): void {
   const [now, wanted] = [before.spec?.replicas ?? 0, after.spec?.replicas ?? 0];
   if (now === 1 && wanted > 1) {
-    throw new Error(`${name} has 1 pod and cannot be scaled up to ${String(wanted)}: ${reason}`);
+    throw new Error(`${name} has 1 pod and cannot be scaled up to ${wanted}: ${reason}`);
   }
 }
 
@@ -77,7 +76,7 @@ export function statefulSet(
   const { namespace, pods } = endpoint;
   const metadata = metadataOf(name, endpoint);
   const claims = Array.from({ length: replicas }, (_, ordinal) =>
-    volumeClaims.claim(`${name}-${String(ordinal)}`, namespace, volumeSize, opts),
+    volumeClaims.claim(`${name}-${ordinal}`, namespace, volumeSize, opts),
   );
   if (replicas > 1) disruptionBudget(metadata, endpoint, opts);
   return new k8s.apps.v1.StatefulSet(
@@ -111,7 +110,4 @@ export function statefulSet(
 
 /** The DNS names of a StatefulSet's pods, by ordinal. */
 export const podHosts = (name: string, serviceName: string, namespace: string, replicas: number): string[] =>
-  Array.from(
-    { length: replicas },
-    (_, ordinal) => `${name}-${String(ordinal)}.${serviceName}.${namespace}.svc.cluster.local`,
-  );
+  Array.from({ length: replicas }, (_, ordinal) => `${name}-${ordinal}.${serviceName}.${namespace}.svc.cluster.local`);

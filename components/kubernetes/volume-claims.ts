@@ -1,8 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi, ObjectReference } from "../cluster/api.ts";
-import { commonLabels } from "../contract/names.ts";
-import type { Namespace } from "../contract/names.ts";
+import { commonLabels, type Namespace } from "../contract/names.ts";
 import { releaseFields } from "./release-fields.ts";
 import { keepsSize, settingOfClaim, sizeOf } from "./volume-sizes.ts";
 

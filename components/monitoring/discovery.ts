@@ -1,5 +1,4 @@
-import { monitoringInUse } from "../settings/index.ts";
-import type { Settings } from "../settings/index.ts";
+import { monitoringInUse, type Settings } from "../settings/index.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 
 /** Kinds of the Prometheus operator that tell it what to read, and when to call somebody. */

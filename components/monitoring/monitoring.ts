@@ -8,8 +8,7 @@ import { commonLabels } from "../contract/names.ts";
 import { readFiles } from "../kubernetes/config-files.ts";
 import { database } from "../postgresql/cloudnative-pg/endpoints.ts";
 import { rulesOf } from "./alerts/rules.ts";
-import { targets } from "./targets.ts";
-import type { Target } from "./targets.ts";
+import { targets, type Target } from "./targets.ts";
 
 /** Namespace of rules and dashboards. */
 const namespace = "nx-internal";

@@ -125,8 +125,8 @@ export const redis = {
 const tooFewInSync = (min: number, topics = "") => {
   const selected = `{${broker}${topics}}`;
   return (
-    `(kafka_topic_partition_in_sync_replica${selected} < ${String(min)} ` +
-    `and kafka_topic_partition_replicas${selected} >= ${String(min)})`
+    `(kafka_topic_partition_in_sync_replica${selected} < ${min} ` +
+    `and kafka_topic_partition_replicas${selected} >= ${min})`
   );
 };
 
@@ -182,7 +182,7 @@ export const volumes = {
    * being copied fills its volume too, but then stops: its new volume counts after six hours.
    */
   fullIn: (days: number) => {
-    const freeIn = (history: string) => `predict_linear(${available}[${history}], ${String(days * 86_400)}) < 0`;
+    const freeIn = (history: string) => `predict_linear(${available}[${history}], ${days * 86_400}) < 0`;
     return `${freeIn("6h")} and ${freeIn("1h")} and last_over_time(${available}[1h] offset 6h)`;
   },
 };

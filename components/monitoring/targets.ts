@@ -1,5 +1,4 @@
-import { only } from "../contract/endpoint.ts";
-import type { Endpoint } from "../contract/endpoint.ts";
+import { only, type Endpoint } from "../contract/endpoint.ts";
 import { serviceHost } from "../contract/names.ts";
 import { kafkaExporter } from "../kafka/statefulset/endpoint.ts";
 import { exporter as strimziExporter, nodeMetrics } from "../kafka/strimzi/endpoints.ts";
@@ -54,7 +53,7 @@ const operators = (settings: TargetSettings): readonly Target[] => [
     : []),
 ];
 
-const health = `http://${serviceHost("nx-typesense", typesense.namespace)}:${String(typesense.ports.http)}/health`;
+const health = `http://${serviceHost("nx-typesense", typesense.namespace)}:${typesense.ports.http}/health`;
 
 /** Everything that Prometheus reads with these settings. */
 export const targets = (settings: TargetSettings): readonly Target[] => [

@@ -1,6 +1,5 @@
 /** Connections with `cluster.clientPorts: authenticated`: clients reach only ports where they log in. */
-import { backend, only } from "../contract/endpoint.ts";
-import type { Endpoint } from "../contract/endpoint.ts";
+import { backend, only, type Endpoint } from "../contract/endpoint.ts";
 import { debezium, registration } from "../debezium/endpoint.ts";
 import { kafka, kafkaInit } from "../kafka/statefulset/endpoint.ts";
 import { redis, redisInit } from "../redis/endpoint.ts";

@@ -1,6 +1,5 @@
 import type { Settings } from "../settings/index.ts";
-import { allPods, backend, only } from "../contract/endpoint.ts";
-import type { Endpoint, ForeignPods } from "../contract/endpoint.ts";
+import { allPods, backend, only, type Endpoint, type ForeignPods } from "../contract/endpoint.ts";
 import { barmanCloud, cloudNativePg, operatorOf } from "../operators/endpoints.ts";
 import {
   database,
@@ -10,8 +9,7 @@ import {
   storeCheck,
   watchdog,
 } from "../postgresql/cloudnative-pg/endpoints.ts";
-import { apiServer, objectStore } from "./ends.ts";
-import type { ObjectStoreAccess } from "./ends.ts";
+import { apiServer, objectStore, type ObjectStoreAccess } from "./ends.ts";
 import type { Flow } from "./flow.ts";
 
 export interface CloudNativePgFlowSettings {

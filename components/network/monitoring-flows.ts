@@ -1,11 +1,8 @@
-import { monitoringInUse } from "../settings/index.ts";
-import type { Settings } from "../settings/index.ts";
-import { only } from "../contract/endpoint.ts";
-import type { ForeignPods } from "../contract/endpoint.ts";
+import { monitoringInUse, type Settings } from "../settings/index.ts";
+import { only, type ForeignPods } from "../contract/endpoint.ts";
 import { kafka, kafkaExporter } from "../kafka/statefulset/endpoint.ts";
 import { exporter as strimziExporter, kafkaNodes } from "../kafka/strimzi/endpoints.ts";
-import { targets } from "../monitoring/targets.ts";
-import type { TargetSettings } from "../monitoring/targets.ts";
+import { targets, type TargetSettings } from "../monitoring/targets.ts";
 import { usesCloudNativePg, usesStrimzi } from "../operators/installed.ts";
 import { primary } from "../postgresql/statefulset/endpoints.ts";
 import { metricsInit, pgbouncerExporter, postgresqlExporter } from "../postgresql/statefulset/exporters/endpoints.ts";

@@ -1,8 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../settings/index.ts";
-import { commonLabels } from "../contract/names.ts";
-import type { Namespace } from "../contract/names.ts";
+import { commonLabels, type Namespace } from "../contract/names.ts";
 import type { Flow } from "./flow.ts";
 import { basePolicies, policiesFor } from "./policies.ts";
 

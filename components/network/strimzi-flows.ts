@@ -1,6 +1,5 @@
 import type { Settings } from "../settings/index.ts";
-import { allPods, backend, only } from "../contract/endpoint.ts";
-import type { Endpoint, ForeignPods } from "../contract/endpoint.ts";
+import { allPods, backend, only, type Endpoint, type ForeignPods } from "../contract/endpoint.ts";
 import { agent, brokers, cruiseControl, entityOperator, kafkaNodes } from "../kafka/strimzi/endpoints.ts";
 import { strimzi, strimziOperatorOf } from "../operators/endpoints.ts";
 import { redis } from "../redis/endpoint.ts";

@@ -1,8 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { ObjectStoreInUse } from "../settings/index.ts";
-import { commonLabels } from "../contract/names.ts";
-import type { Namespace } from "../contract/names.ts";
+import { commonLabels, type Namespace } from "../contract/names.ts";
 import { loginKeys } from "./secret-keys.ts";
 import type { Destination } from "./transfer.ts";
 

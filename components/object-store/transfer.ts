@@ -1,7 +1,6 @@
 import type { Resource } from "@pulumi/pulumi";
 import type { NodePool, ObjectStoreInUse } from "../settings/index.ts";
-import { readFiles } from "../kubernetes/config-files.ts";
-import type { Files } from "../kubernetes/config-files.ts";
+import { readFiles, type Files } from "../kubernetes/config-files.ts";
 import { configFiles, secretFiles } from "../kubernetes/pod.ts";
 import type { EnvironmentValue, InitContainerArgs, JobPodArgs } from "../kubernetes/pod.ts";
 import { caFolder, directoryOf, rcloneEnvironment } from "./rclone.ts";

@@ -1,15 +1,6 @@
 import type { OperatorsSettings, Settings } from "../settings/index.ts";
 import { certManagerNamespace, operatorsNamespace, strimziNamespace } from "../contract/names.ts";
-import {
-  installsBarmanCloud,
-  installsCertManager,
-  installsOperators,
-  installsStrimzi,
-  usesBarmanCloud,
-  usesCertManager,
-  usesCloudNativePg,
-  usesStrimzi,
-} from "./installed.ts";
+import * as stack from "./installed.ts";
 
 /** API groups of the operators' objects. */
 export const groups = ["postgresql.cnpg.io", "barmancloud.cnpg.io", "kafka.strimzi.io", "cert-manager.io"] as const;
@@ -39,8 +30,8 @@ export const cloudNativePg: Operator = {
   namespace: operatorsNamespace,
   deployment: "cnpg-controller-manager",
   labels: ["app.kubernetes.io/name=cloudnative-pg"],
-  isUsed: usesCloudNativePg,
-  isInstalled: installsOperators,
+  isUsed: stack.usesCloudNativePg,
+  isInstalled: stack.installsOperators,
 };
 
 export const barmanCloud: Operator = {
@@ -50,8 +41,8 @@ export const barmanCloud: Operator = {
   namespace: operatorsNamespace,
   deployment: "barman-cloud",
   labels: ["app=barman-cloud", "app.kubernetes.io/name=plugin-barman-cloud"],
-  isUsed: usesBarmanCloud,
-  isInstalled: installsBarmanCloud,
+  isUsed: stack.usesBarmanCloud,
+  isInstalled: stack.installsBarmanCloud,
 };
 
 export const strimzi: Operator = {
@@ -61,8 +52,8 @@ export const strimzi: Operator = {
   namespace: strimziNamespace,
   deployment: "strimzi-cluster-operator",
   labels: ["app=strimzi"],
-  isUsed: usesStrimzi,
-  isInstalled: installsStrimzi,
+  isUsed: stack.usesStrimzi,
+  isInstalled: stack.installsStrimzi,
 };
 
 const certManager: Operator = {
@@ -72,8 +63,8 @@ const certManager: Operator = {
   namespace: certManagerNamespace,
   deployment: "cert-manager",
   labels: ["app.kubernetes.io/name=cert-manager"],
-  isUsed: usesCertManager,
-  isInstalled: installsCertManager,
+  isUsed: stack.usesCertManager,
+  isInstalled: stack.installsCertManager,
 };
 
 export const operators: readonly Operator[] = [cloudNativePg, barmanCloud, strimzi, certManager];

@@ -2,8 +2,7 @@ import type { NodePool, OperatorsSettings } from "../settings/index.ts";
 import { certManagerNamespace } from "../contract/names.ts";
 import { certManagerWebhooks } from "./endpoints.ts";
 import type { ManifestObject } from "./manifest.ts";
-import { deployment, disruptionBudget, imageIn, labeled } from "./transform.ts";
-import type { OperatorPodArgs } from "./transform.ts";
+import { deployment, disruptionBudget, imageIn, labeled, type OperatorPodArgs } from "./transform.ts";
 import type { Webhooks } from "./webhook.ts";
 
 export interface CertManagerArgs {

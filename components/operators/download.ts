@@ -27,7 +27,7 @@ export async function download(url: string, redirects = REDIRECTS): Promise<Buff
   }
   if (statusCode !== 200) {
     response.resume();
-    throw new Error(`HTTP ${String(statusCode)} ${statusMessage}`.trim());
+    throw new Error(`HTTP ${statusCode} ${statusMessage}`.trim());
   }
   return Buffer.concat((await response.toArray()) as Buffer[]);
 }

@@ -1,7 +1,6 @@
 import type { ClusterApi, List } from "../cluster/api.ts";
 import { isOfDataLayer } from "../contract/names.ts";
-import { groups } from "./catalog.ts";
-import type { OperatorGroup } from "./catalog.ts";
+import { groups, type OperatorGroup } from "./catalog.ts";
 
 /** An object of an operator's kinds that is in the cluster. */
 export interface ExistingObject {

@@ -2,8 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi } from "../cluster/api.ts";
 import type { ManifestObject } from "./manifest.ts";
 import { withoutDescriptions } from "./transform.ts";
-import { untilWebhooksAnswer } from "./webhook.ts";
-import type { Webhooks } from "./webhook.ts";
+import { untilWebhooksAnswer, type Webhooks } from "./webhook.ts";
 
 export interface InstallArgs {
   readonly parent: pulumi.Resource;

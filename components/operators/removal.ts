@@ -1,14 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../settings/index.ts";
-import { error, refused } from "../cluster/finding.ts";
-import type { Finding } from "../cluster/finding.ts";
+import { error, refused, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { isOfDataLayer } from "../contract/names.ts";
-import { operators } from "./catalog.ts";
-import type { Operator, OperatorGroup } from "./catalog.ts";
+import { operators, type Operator, type OperatorGroup } from "./catalog.ts";
 import { deploymentAt } from "./deployments.ts";
-import { existingObjects } from "./existing-objects.ts";
-import type { ExistingObject } from "./existing-objects.ts";
+import { existingObjects, type ExistingObject } from "./existing-objects.ts";
 
 /** Whether this program has installed an operator. A user who may not read the Deployment cannot have made it. */
 const isOurs = async (cluster: ClusterApi, { namespace, deployment }: Operator): Promise<boolean> =>
@@ -57,7 +54,7 @@ export const refuseRemoval = (api: ClusterApi): pulumi.ResourceHook =>
 /** The message of a refused deletion. */
 export function refusal(name: string, objects: readonly Pick<ExistingObject, "title">[]): string {
   const titles = objects.map(({ title }) => title);
-  const shown = [...titles.slice(0, 5), ...(titles.length > 5 ? [`${String(titles.length - 5)} more`] : [])];
+  const shown = [...titles.slice(0, 5), ...(titles.length > 5 ? [`${titles.length - 5} more`] : [])];
   return (
     `${name} cannot be deleted while these objects exist: ${shown.join(", ")}. Move their data and delete them first; ` +
     "or restore the settings that keep the operator. If somebody else shall run the operator from now on, " +

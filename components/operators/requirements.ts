@@ -4,22 +4,12 @@ import type { Settings } from "../settings/index.ts";
 import { barmanCloudReleases, cloudNativePgReleases, fits, range, strimziReleases } from "../settings/operators.ts";
 import type { Releases } from "../settings/operators.ts";
 import { kafkaVersionsOf, strimziVersionsFor } from "../settings/strimzi-versions.ts";
-import { error, warning } from "../cluster/finding.ts";
-import type { Finding } from "../cluster/finding.ts";
+import { error, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
-import { barmanCloud, cloudNativePg, strimzi } from "./catalog.ts";
-import type { Operator } from "./catalog.ts";
+import { barmanCloud, cloudNativePg, strimzi, type Operator } from "./catalog.ts";
 import { deploymentAt, deploymentsOf, imageOf, titleOf, versionOf, watchedNamespaces } from "./deployments.ts";
 import type { Deployment } from "./deployments.ts";
-import {
-  installsCertManager,
-  installsOperators,
-  installsStrimzi,
-  usesBarmanCloud,
-  usesCertManager,
-  usesCloudNativePg,
-  usesStrimzi,
-} from "./installed.ts";
+import * as stack from "./installed.ts";
 
 /** Kinds whose objects this program makes, by the operator that serves them. */
 const cloudNativePgCrds = ["clusters", "poolers", "databases", "publications", "backups", "scheduledbackups"].map(
@@ -42,7 +32,7 @@ export const checkRequirements = async (cluster: ClusterApi, settings: Settings)
   (
     await Promise.all([
       missingForPostgresql(cluster, settings),
-      usesStrimzi(settings) && !installsStrimzi(settings) ? missingStrimzi(cluster, settings) : [],
+      stack.usesStrimzi(settings) && !stack.installsStrimzi(settings) ? missingStrimzi(cluster, settings) : [],
     ])
   ).flat();
 
@@ -87,9 +77,9 @@ async function missingRackRights(cluster: ClusterApi): Promise<readonly Finding[
 }
 
 async function missingForPostgresql(cluster: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
-  if (!usesCloudNativePg(settings)) return [];
-  if (installsOperators(settings)) {
-    return usesCertManager(settings) && !installsCertManager(settings) ? missingCertManager(cluster) : [];
+  if (!stack.usesCloudNativePg(settings)) return [];
+  if (stack.installsOperators(settings)) {
+    return stack.usesCertManager(settings) && !stack.installsCertManager(settings) ? missingCertManager(cluster) : [];
   }
   const { namespace, deployment } = settings.operators.cloudNativePg;
   const install =
@@ -101,7 +91,7 @@ async function missingForPostgresql(cluster: ClusterApi, settings: Settings): Pr
       deployment,
       install,
     }),
-    usesBarmanCloud(settings)
+    stack.usesBarmanCloud(settings)
       ? missingOperator(cluster, barmanCloud, barmanCloudReleases, {
           crds: barmanCloudCrds,
           namespace,

@@ -1,13 +1,10 @@
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
-import { refused } from "../cluster/finding.ts";
-import type { Finding } from "../cluster/finding.ts";
+import { refused, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { isOfDataLayer } from "../contract/names.ts";
-import { operators } from "./catalog.ts";
-import type { Operator } from "./catalog.ts";
-import { deploymentAt, deploymentsOf, titleOf } from "./deployments.ts";
-import type { Deployment } from "./deployments.ts";
+import { operators, type Operator } from "./catalog.ts";
+import { deploymentAt, deploymentsOf, titleOf, type Deployment } from "./deployments.ts";
 
 /**
  * Settings that install an operator which somebody else has installed, in whatever namespace: both would work on the same

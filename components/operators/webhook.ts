@@ -38,4 +38,4 @@ const problemOf = (api: ClusterApi, { object }: Webhooks): Promise<string | unde
 const noAnswer = ({ title, port }: Webhooks, problem: string) =>
   `The API server gets no answer from the webhooks of ${title}: ${problem}\n` +
   "If its pods are Ready, the network is in the way: the settings cluster.apiServer.cidrs must contain the addresses " +
-  `from which the API server calls webhooks, and a firewall before the nodes must let port ${String(port)} through.`;
+  `from which the API server calls webhooks, and a firewall before the nodes must let port ${port} through.`;

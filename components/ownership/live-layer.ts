@@ -1,13 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { statusOf, type ClusterApi, type LiveObject, type ObjectReference } from "../cluster/api.ts";
 import { isOfDataLayer } from "../contract/names.ts";
-import { readFormer } from "./adoption.ts";
-import type { Former } from "./adoption.ts";
-import { readHandMade } from "./hand-made/read.ts";
-import type { Expected } from "./hand-made/read.ts";
+import { readFormer, type Former } from "./adoption.ts";
+import { readHandMade, type Expected } from "./hand-made/read.ts";
 import { savedFacts } from "./hand-made/saved.ts";
-import { idOf, mark } from "./state-refusals.ts";
-import type { Marks, Owner } from "./state-refusals.ts";
+import { idOf, mark, type Marks, type Owner } from "./state-refusals.ts";
 
 /** What a cluster has of a data layer before the program changes anything. */
 export interface LiveLayer extends Marks {

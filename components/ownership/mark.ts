@@ -1,8 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { commonLabels } from "../contract/names.ts";
-import { mark } from "./state-refusals.ts";
-import type { Owner } from "./state-refusals.ts";
+import { mark, type Owner } from "./state-refusals.ts";
 
 export interface OwnershipMarkArgs {
   /** ID of the state. */

@@ -44,7 +44,7 @@ const takeOver = (marks: Marks): string =>
 /** "Secret nx-broker/nx-redis-secret, ... and 50 more objects" */
 function listed(objects: readonly LiveObject[]): string {
   const titles = objects.map(({ kind, metadata: { namespace = "", name } }) => `${kind} ${namespace}/${name}`);
-  return `${titles.slice(0, 3).join(", ")}${titles.length > 3 ? ` and ${String(titles.length - 3)} more objects` : ""}`;
+  return `${titles.slice(0, 3).join(", ")}${titles.length > 3 ? ` and ${titles.length - 3} more objects` : ""}`;
 }
 
 const servers = new Set(["StatefulSet", "Deployment", "Cluster", "Kafka"]);

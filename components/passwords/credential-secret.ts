@@ -1,8 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { Credential } from "../contract/credential.ts";
-import { commonLabels } from "../contract/names.ts";
-import type { Namespace } from "../contract/names.ts";
+import { commonLabels, type Namespace } from "../contract/names.ts";
 import { generatedPassword } from "./generated-password.ts";
 
 export interface CredentialSecretArgs {

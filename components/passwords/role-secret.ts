@@ -1,8 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { inUri, postgresqlUri } from "../contract/credential.ts";
 import type { Namespace } from "../contract/names.ts";
-import { CredentialSecret } from "./credential-secret.ts";
-import type { CredentialSecretArgs } from "./credential-secret.ts";
+import { CredentialSecret, type CredentialSecretArgs } from "./credential-secret.ts";
 
 export interface RoleSecretArgs extends Pick<CredentialSecretArgs, "labels" | "type"> {
   readonly namespace: Namespace;

@@ -1,7 +1,6 @@
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
-import { warning } from "../cluster/finding.ts";
-import type { Finding } from "../cluster/finding.ts";
+import { warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 
 interface DaemonSet {

@@ -2,11 +2,9 @@
 import type { Settings } from "../settings/index.ts";
 import { amountOf, bytes, cores } from "../capacity/amounts.ts";
 import { added, sumOf } from "../capacity/sums.ts";
-import { kindOf, metadataOf } from "../capacity/workload.ts";
-import type { PlannedResource } from "../capacity/workload.ts";
+import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
 import { workloadsOf } from "../capacity/workloads.ts";
-import { error, warning } from "../cluster/finding.ts";
-import type { Finding } from "../cluster/finding.ts";
+import { error, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { podMakers } from "../kubernetes/pod-makers.ts";
 import { mayExist } from "./live.ts";
@@ -148,7 +146,7 @@ async function beyondQuotas(
       const need = amountOf(needs[name] ?? 0);
       if (need + used <= amountOf(hard) || need === 0) return [];
       const text =
-        `ResourceQuota ${namespace}/${metadata.name} allows ${String(hard)} of ${name}, and the pods of this namespace need ` +
+        `ResourceQuota ${namespace}/${metadata.name} allows ${hard} of ${name}, and the pods of this namespace need ` +
         `${shown(name, need)}${used > 0 ? ` beside the ${shown(name, used)} in use` : ""}. Raise it: \`kubectl edit resourcequota ` +
         `${metadata.name} --namespace ${namespace}\``;
       return [runs ? warning(text) : error(text)];

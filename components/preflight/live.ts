@@ -1,6 +1,5 @@
 import type { Answer, ClusterApi } from "../cluster/api.ts";
-import { kindOf, metadataOf } from "../capacity/workload.ts";
-import type { PlannedResource } from "../capacity/workload.ts";
+import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
 
 /** The object of a planned resource as it is in the cluster. */
 export function liveObject(cluster: ClusterApi, resource: PlannedResource): Promise<Answer<object>> {

@@ -1,8 +1,6 @@
 import { setCommand } from "../settings/commands.ts";
-import { monitoringInUse } from "../settings/index.ts";
-import type { Settings } from "../settings/index.ts";
-import { error, warning } from "../cluster/finding.ts";
-import type { Finding } from "../cluster/finding.ts";
+import { monitoringInUse, type Settings } from "../settings/index.ts";
+import { error, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { operatorKinds } from "../monitoring/discovery.ts";
 

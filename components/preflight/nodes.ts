@@ -1,10 +1,8 @@
 import { setCommand } from "../settings/commands.ts";
 import type { NodePool, Settings } from "../settings/index.ts";
-import { kindOf } from "../capacity/workload.ts";
-import type { PlannedResource } from "../capacity/workload.ts";
+import { kindOf, type PlannedResource } from "../capacity/workload.ts";
 import { workloadsOf } from "../capacity/workloads.ts";
-import { warning } from "../cluster/finding.ts";
-import type { Finding } from "../cluster/finding.ts";
+import { warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
 
 interface Taint {
@@ -99,8 +97,8 @@ function tooFew(planned: readonly PlannedResource[], nodes: number): readonly st
     .filter(({ apart, pods }) => apart && pods > nodes)
     .map(
       ({ name, pods }) =>
-        `postgresql.spread: each of the ${String(pods)} servers of ${name} needs a node of its own, and nodePools.stateful has ` +
-        `${String(nodes)}; the others wait. Add nodes, or let them share: ` +
+        `postgresql.spread: each of the ${pods} servers of ${name} needs a node of its own, and nodePools.stateful has ` +
+        `${nodes}; the others wait. Add nodes, or let them share: ` +
         setCommand("postgresql.spread", "preferred"),
     );
 }

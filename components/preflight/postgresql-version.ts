@@ -1,8 +1,6 @@
 import type { Settings } from "../settings/index.ts";
-import { kindOf, metadataOf } from "../capacity/workload.ts";
-import type { PlannedResource } from "../capacity/workload.ts";
-import { refused, warning } from "../cluster/finding.ts";
-import type { Finding } from "../cluster/finding.ts";
+import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
+import { refused, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { usesCloudNativePg } from "../operators/installed.ts";
 import { liveObject } from "./live.ts";
@@ -59,18 +57,18 @@ export async function checkPostgresqlVersion(
   const other = running
     .flatMap(({ object }) => (object ? [majorOfData(object)] : []))
     .find((each) => each !== undefined && each !== major);
-  const title = `images.${setting}: ${settings.images[setting]} is PostgreSQL ${String(major)}`;
+  const title = `images.${setting}: ${settings.images[setting]} is PostgreSQL ${major}`;
   if (other !== undefined) {
     const harm = isOnOperator
       ? "The operator would upgrade it at once, offline and without a way back, and its new WAL would overwrite the archive"
       : "Its servers would not start";
     return [
       refused(
-        `${title}, and the data is of ${String(other)}. ${harm}. Choose an image of PostgreSQL ${String(other)}. "Upgrade PostgreSQL" in ` +
+        `${title}, and the data is of ${other}. ${harm}. Choose an image of PostgreSQL ${other}. "Upgrade PostgreSQL" in ` +
           "docs/production.md has the way to another major version",
       ),
     ];
   }
   if (running.length > 0 || major === supported) return [];
-  return [warning(`${title}. This program is made for PostgreSQL ${String(supported)}, and tested with no other`)];
+  return [warning(`${title}. This program is made for PostgreSQL ${supported}, and tested with no other`)];
 }

@@ -1,6 +1,5 @@
 import type { Settings } from "../settings/index.ts";
-import { error } from "../cluster/finding.ts";
-import type { Finding } from "../cluster/finding.ts";
+import { error, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 
 /** Whether the PriorityClass exists: without it, no pod is created. */

@@ -1,9 +1,6 @@
-import { backupStore, storeInUse } from "../settings/index.ts";
-import type { Settings } from "../settings/index.ts";
-import type { PlannedResource } from "../capacity/workload.ts";
-import { kindOf, metadataOf } from "../capacity/workload.ts";
-import { error, warning } from "../cluster/finding.ts";
-import type { Finding } from "../cluster/finding.ts";
+import { backupStore, storeInUse, type Settings } from "../settings/index.ts";
+import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
+import { error, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import type { Namespace } from "../contract/names.ts";
 import { podMakers } from "../kubernetes/pod-makers.ts";

@@ -1,10 +1,8 @@
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import { parseQuantity } from "../settings/quantity.ts";
-import { kindOf, metadataOf } from "../capacity/workload.ts";
-import type { PlannedResource } from "../capacity/workload.ts";
-import { error, refused, warning } from "../cluster/finding.ts";
-import type { Finding } from "../cluster/finding.ts";
+import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
+import { error, refused, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
 import { liveObject } from "./live.ts";
 

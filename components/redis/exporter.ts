@@ -1,7 +1,6 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { exporterPod } from "../kubernetes/exporter.ts";
-import type { ExporterSettings } from "../kubernetes/exporter.ts";
+import { exporterPod, type ExporterSettings } from "../kubernetes/exporter.ts";
 import { disruptionBudget, metadataOf } from "../kubernetes/objects.ts";
 import { CredentialSecret } from "../passwords/credential-secret.ts";
 import { sha256 } from "../passwords/digest.ts";
@@ -48,7 +47,7 @@ export function redisExporters(
     checksums: { login: login.checksum },
     env: {
       ORDINAL: { field: "metadata.labels['apps.kubernetes.io/pod-index']" },
-      REDIS_ADDR: `redis://${host}:${String(redis.ports.redis)}`,
+      REDIS_ADDR: `redis://${host}:${redis.ports.redis}`,
       REDIS_USER: { secret: login.secretName, key: "username" },
       REDIS_PASSWORD: { secret: login.secretName, key: "password" },
       REDIS_EXPORTER_CONFIG_COMMAND: "-",

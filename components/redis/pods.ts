@@ -2,8 +2,7 @@ import type { NodePool, RedisSettings } from "../settings/index.ts";
 import type { Connection } from "../contract/connection.ts";
 import { serviceHost } from "../contract/names.ts";
 import type { Files } from "../kubernetes/config-files.ts";
-import { configFiles, inMemory, secretFiles } from "../kubernetes/pod.ts";
-import type { JobPodArgs, PodArgs } from "../kubernetes/pod.ts";
+import { configFiles, inMemory, secretFiles, type JobPodArgs, type PodArgs } from "../kubernetes/pod.ts";
 import { podHosts } from "../kubernetes/stateful-set.ts";
 import { redis, redisInit } from "./endpoint.ts";
 
@@ -23,13 +22,13 @@ export const nodeHosts = (settings: RedisSettings): string[] =>
 
 /** Seed addresses for clients. */
 export const nodeAddresses = (settings: RedisSettings): string[] =>
-  nodeHosts(settings).map((node) => `${node}:${String(redis.port)}`);
+  nodeHosts(settings).map((node) => `${node}:${redis.port}`);
 
 /** The declared cluster in the files that cluster.sh reads. Running nodes reread them: an added node restarts no other. */
 export const declaration = (settings: RedisSettings): Files => ({
   hosts: `${nodeHosts(settings).join(" ")}\n`,
-  masters: `${String(settings.masters)}\n`,
-  "replicas-per-master": `${String(settings.replicasPerMaster)}\n`,
+  masters: `${settings.masters}\n`,
+  "replicas-per-master": `${settings.replicasPerMaster}\n`,
 });
 
 const options = (parameters: Readonly<Record<string, string | number>>): string[] =>

@@ -1,10 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
 import type { RedisSettings, Settings } from "../settings/index.ts";
-import { connectionTo, credentialFor } from "../contract/connection.ts";
-import type { Connection } from "../contract/connection.ts";
-import { inUri } from "../contract/credential.ts";
-import type { Credential } from "../contract/credential.ts";
+import { connectionTo, credentialFor, type Connection } from "../contract/connection.ts";
+import { inUri, type Credential } from "../contract/credential.ts";
 import type { RedisStore, SharedVariables } from "../contract/stores.ts";
 import { checksum, readFiles } from "../kubernetes/config-files.ts";
 import { initJob } from "../kubernetes/init-job.ts";
@@ -16,8 +14,7 @@ import type { Destination } from "../object-store/transfer.ts";
 import { generatedPassword } from "../passwords/generated-password.ts";
 import { RedisBackups } from "./backup/redis-backups.ts";
 import { redis } from "./endpoint.ts";
-import { MetricsLogin, redisExporters } from "./exporter.ts";
-import type { RedisExporterArgs } from "./exporter.ts";
+import { MetricsLogin, redisExporters, type RedisExporterArgs } from "./exporter.ts";
 import { clusterCheck, declaration, initName, initPod, nodeAddresses, nodePod, podCount } from "./pods.ts";
 
 /**

@@ -35,11 +35,11 @@ interface Sizes {
 
 /** The smallest heap in which an event of the largest size can pass, as a quantity. */
 export const smallestHeap = (maxEventSize: string): string =>
-  `${String(Math.ceil((idle + copies * (parseQuantity(maxEventSize) ?? 0)) / mebibyte))}Mi`;
+  `${Math.ceil((idle + copies * (parseQuantity(maxEventSize) ?? 0)) / mebibyte)}Mi`;
 
 /** The largest `maxEventSize` that passes in a heap, as a quantity; at least 1Mi. */
 export const largestEvent = (heap: string): string =>
-  `${String(Math.max(1, Math.floor(((parseQuantity(heap) ?? 0) - idle) / copies / mebibyte)))}Mi`;
+  `${Math.max(1, Math.floor(((parseQuantity(heap) ?? 0) - idle) / copies / mebibyte))}Mi`;
 
 /** The limits of queue, batch and producer that keep any number of events of any allowed size within the heap. */
 export function captureMemory({ heap, maxEventSize }: Sizes) {

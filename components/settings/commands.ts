@@ -21,7 +21,7 @@ const bare = /^([\w-]+|[^.[:]*\\)$/;
 function dotted(path: Path): string {
   return path
     .map((key, index) => {
-      if (typeof key === "number") return `[${String(key)}]`;
+      if (typeof key === "number") return `[${key}]`;
       const name = String(key);
       return bare.test(name) ? `${index === 0 ? "" : "."}${name}` : `["${name.replaceAll('"', '\\"')}"]`;
     })

@@ -17,7 +17,7 @@ export function eventsFitBrokers(
   context: z.RefinementCtx,
 ): void {
   const needed = (parseQuantity(maxEventSize) ?? 0) + batchOverhead;
-  const suggestion = `${String(Math.ceil(needed / 2 ** 20))}Mi`;
+  const suggestion = `${Math.ceil(needed / 2 ** 20)}Mi`;
   const reason = `is too small for events of debezium.maxEventSize (${maxEventSize})`;
   if ((parseQuantity(maxMessageBytes) ?? 0) < needed) {
     context.addIssue({

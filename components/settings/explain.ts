@@ -1,6 +1,5 @@
 import * as z from "zod";
-import { removeCommand, setCommand, settingAt } from "./commands.ts";
-import type { Path } from "./commands.ts";
+import { removeCommand, setCommand, settingAt, type Path } from "./commands.ts";
 import { meant } from "./meant.ts";
 import { nearest } from "./suggest.ts";
 import { withoutLogin } from "./without-login.ts";

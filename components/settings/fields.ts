@@ -1,7 +1,6 @@
 import * as z from "zod";
 import { bytes, parseQuantity, redisBytes } from "./quantity.ts";
-import { amountOf, bare, wholeAmountOf } from "./spellings.ts";
-import type { TimeUnit } from "./spellings.ts";
+import { amountOf, bare, wholeAmountOf, type TimeUnit } from "./spellings.ts";
 
 /** Why a value is invalid, and the value that was probably meant. */
 export interface Problem {
@@ -36,7 +35,7 @@ function likelySize(value: string, units: readonly string[]): string | undefined
   const amount = wholeAmountOf(value);
   const letter = /^([kmgt])i?b?$/i.exec(amount?.unit ?? "")?.[1]?.toLowerCase();
   const unit = units.find((each) => each.charAt(0).toLowerCase() === letter);
-  return amount && unit && `${String(amount.number)}${unit}`;
+  return amount && unit && `${amount.number}${unit}`;
 }
 
 /** A Kubernetes quantity greater than zero: `500m` CPU, `20Gi` storage. */
@@ -93,7 +92,7 @@ export const redisSize = () =>
 
 const nameProblem = (value: string, limit: number, pattern: RegExp, what: string): Problem | undefined => {
   if (value.length > limit) {
-    return { message: `is too long for ${what}: ${String(value.length)} characters, at most ${String(limit)}` };
+    return { message: `is too long for ${what}: ${value.length} characters, at most ${limit}` };
   }
   return pattern.test(value) ? undefined : { message: `is not ${what}` };
 };

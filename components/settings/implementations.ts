@@ -1,7 +1,6 @@
 import type * as z from "zod";
 import type { ObjectStoreSettings } from "./object-store.ts";
-import type { PostgresqlSettings } from "./postgresql.ts";
-import { postgresql as postgresqlSchema } from "./postgresql.ts";
+import { postgresql as postgresqlSchema, type PostgresqlSettings } from "./postgresql.ts";
 
 interface Sections {
   readonly postgresql: PostgresqlSettings;
@@ -57,8 +56,8 @@ export function implementationsFit({ postgresql, objectStore }: Sections, contex
       code: "custom",
       path: ["postgresql", "synchronousReplicas"],
       message:
-        `is too many for postgresql.instances (${String(instances)}): writes would stop as soon as one replica is lost. ` +
-        `It needs ${String(synchronousReplicas + 2)} servers`,
+        `is too many for postgresql.instances (${instances}): writes would stop as soon as one replica is lost. ` +
+        `It needs ${synchronousReplicas + 2} servers`,
       params: { suggestion: String(Math.max(0, instances - 2)) },
     });
   }

@@ -1,7 +1,6 @@
 import { useNamespace } from "./commands.ts";
 import { explain } from "./explain.ts";
-import { settingsSchema } from "./schema.ts";
-import type { Settings } from "./schema.ts";
+import { settingsSchema, type Settings } from "./schema.ts";
 
 export type { BackupJobSettings } from "./backup-jobs.ts";
 export type { DebeziumSettings } from "./debezium.ts";
@@ -34,7 +33,7 @@ export class InvalidSettings extends Error {
 
   constructor(problems: readonly string[]) {
     super(
-      `${String(problems.length)} ${problems.length === 1 ? "setting is" : "settings are"} invalid; nothing was changed.\n` +
+      `${problems.length} ${problems.length === 1 ? "setting is" : "settings are"} invalid; nothing was changed.\n` +
         problems.map((problem) => `  - ${problem}`).join("\n"),
     );
     this.problems = problems;

@@ -1,6 +1,5 @@
 import type * as z from "zod";
-import { kafka as kafkaSchema } from "./kafka.ts";
-import type { KafkaSettings } from "./kafka.ts";
+import { kafka as kafkaSchema, type KafkaSettings } from "./kafka.ts";
 import type { OperatorsSettings } from "./operators.ts";
 import { kafkaVersionsOf, strimziVersionsFor } from "./strimzi-versions.ts";
 

@@ -134,7 +134,7 @@ export const kafka = z
       context.addIssue({
         code: "custom",
         path: ["topics", name, "replicationFactor"],
-        message: `exceeds the number of brokers, ${String(given.brokers)}`,
+        message: `exceeds the number of brokers, ${given.brokers}`,
         params: { suggestion: String(given.brokers) },
       });
     }

@@ -1,6 +1,5 @@
 import * as z from "zod";
-import { bare, durationIn, wholeAmountOf } from "./spellings.ts";
-import type { TimeUnit } from "./spellings.ts";
+import { bare, durationIn, wholeAmountOf, type TimeUnit } from "./spellings.ts";
 
 const booleans: Readonly<Record<string, boolean>> = {
   ...{ true: true, yes: true, on: true, y: true, "1": true, enabled: true },

@@ -56,7 +56,7 @@ export const pgbouncer = z
     context.addIssue({
       code: "custom",
       path: ["idleTransactionTimeout"],
-      message: `is not shorter than pgbouncer.queryWaitTimeout (${String(queryWaitTimeout)}): clients that wait for a connection would fail before an idle transaction ends`,
+      message: `is not shorter than pgbouncer.queryWaitTimeout (${queryWaitTimeout}): clients that wait for a connection would fail before an idle transaction ends`,
       params: { suggestion: String(Math.floor(queryWaitTimeout / 2)) },
     });
   });

@@ -1,6 +1,5 @@
 import type * as z from "zod";
-import { poolerConnections } from "./pgbouncer.ts";
-import type { PgBouncerSettings } from "./pgbouncer.ts";
+import { poolerConnections, type PgBouncerSettings } from "./pgbouncer.ts";
 import type { PostgresqlSettings } from "./postgresql.ts";
 
 /**
@@ -20,11 +19,11 @@ export function poolersFitServer({ postgresql, pgbouncer }: Sections, context: z
   const { application, superuser } = poolerConnections(pgbouncer);
   const needed = pgbouncer.replicas * (application + superuser) + otherConnections;
   if (needed <= postgresql.maxConnections) return;
-  const pods = pgbouncer.replicas === 1 ? "the pooler's pod" : `each of ${String(pgbouncer.replicas)} pooler pods`;
+  const pods = pgbouncer.replicas === 1 ? "the pooler's pod" : `each of ${pgbouncer.replicas} pooler pods`;
   context.addIssue({
     code: "custom",
     path: ["postgresql", "maxConnections"],
-    message: `is below ${String(needed)}: ${pods} can open ${String(application + superuser)} (pgbouncer.defaultPoolSize + reservePoolSize + sessionPoolSize + otherDatabasesPoolSize + ${String(superuser)}), and other clients need ${String(otherConnections)}`,
+    message: `is below ${needed}: ${pods} can open ${application + superuser} (pgbouncer.defaultPoolSize + reservePoolSize + sessionPoolSize + otherDatabasesPoolSize + ${superuser}), and other clients need ${otherConnections}`,
     params: { suggestion: String(needed) },
   });
 }

@@ -76,7 +76,7 @@ export const postgresqlBackup = z
       context.addIssue({
         code: "custom",
         path: ["maxWalAge"],
-        message: `is less than postgresql.backup.archiveTimeout (${String(given.archiveTimeout)} seconds)`,
+        message: `is less than postgresql.backup.archiveTimeout (${given.archiveTimeout} seconds)`,
         params: { suggestion: String(Math.ceil(given.archiveTimeout / 60) * 2) },
       });
     }

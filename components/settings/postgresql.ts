@@ -87,7 +87,7 @@ export const postgresql = z
   .superRefine((given, context) => {
     const room = parseQuantity(given.storage) ?? 0;
     if ((bytes(given.maxSlotWalKeepSize) ?? 0) > room / 2) {
-      const half = `${String(Math.max(1, Math.floor(room / 2 / 2 ** 20)))}MB`;
+      const half = `${Math.max(1, Math.floor(room / 2 / 2 ** 20))}MB`;
       context.addIssue({
         code: "custom",
         path: ["maxSlotWalKeepSize"],
@@ -103,7 +103,7 @@ export const postgresql = z
           code: "custom",
           path: ["sharedBuffers"],
           message: `is more than half of the ${role}'s memory limit (${given[role].limits.memory})`,
-          params: { suggestion: `${String(Math.max(1, Math.floor(limit / 2 / 2 ** 20)))}MB` },
+          params: { suggestion: `${Math.max(1, Math.floor(limit / 2 / 2 ** 20))}MB` },
         });
       }
     }
@@ -116,7 +116,7 @@ export const postgresql = z
         code: "custom",
         path: ["sharedBuffers"],
         message: `is more than the memory that each server requests (postgresql.primary.requests.memory: ${requested}), which the operator refuses`,
-        params: { suggestion: `${String(Math.floor((parseQuantity(requested) ?? 0) / 2 ** 20))}MB` },
+        params: { suggestion: `${Math.floor((parseQuantity(requested) ?? 0) / 2 ** 20)}MB` },
       });
     }
   });

@@ -34,7 +34,7 @@ export const redis = z
     context.addIssue({
       code: "custom",
       path: ["minReplicasToWrite"],
-      message: `is more than redis.replicasPerMaster (${String(replicasPerMaster)}): no master could accept writes`,
+      message: `is more than redis.replicasPerMaster (${replicasPerMaster}): no master could accept writes`,
       params: { suggestion: String(replicasPerMaster) },
     });
   })
@@ -47,7 +47,7 @@ export const redis = z
         message:
           `is more than three quarters of the memory limit (${given.resources.limits.memory}): ` +
           "rewriting the append-only file could exceed the limit and get the server killed",
-        params: { suggestion: `${String(Math.max(1, Math.floor((limit * dataShare) / 2 ** 20)))}mb` },
+        params: { suggestion: `${Math.max(1, Math.floor((limit * dataShare) / 2 ** 20))}mb` },
       });
     }
   });

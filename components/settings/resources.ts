@@ -50,7 +50,7 @@ export const heapFitsMemoryLimit =
         code: "custom",
         path: ["heap"],
         message: `is more than three quarters of the memory limit (${given.resources.limits.memory})`,
-        params: { suggestion: `${String(Math.max(minMi, Math.floor((memory / 2 ** 20) * 0.5)))}Mi` },
+        params: { suggestion: `${Math.max(minMi, Math.floor((memory / 2 ** 20) * 0.5))}Mi` },
       });
     }
   };

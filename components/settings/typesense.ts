@@ -8,7 +8,7 @@ const replicas = count(1, 5).superRefine((given, context) => {
   if (given % 2 === 0) {
     context.addIssue({
       code: "custom",
-      message: `is even: ${String(given)} nodes tolerate no more failures than ${String(given - 1)}`,
+      message: `is even: ${given} nodes tolerate no more failures than ${given - 1}`,
       params: { suggestion: String(given + 1) },
     });
   }

@@ -1,5 +1,4 @@
-import { withService } from "../contract/endpoint.ts";
-import type { Endpoint } from "../contract/endpoint.ts";
+import { withService, type Endpoint } from "../contract/endpoint.ts";
 
 const port = 8108;
 const pods = { "app.kubernetes.io/name": "typesense" };
@@ -41,4 +40,4 @@ export const typesenseRestore = {
 } as const satisfies Endpoint;
 
 /** The claim of a node's volume. */
-export const claimOf = (ordinal: number): string => `data-nx-typesense-${String(ordinal)}`;
+export const claimOf = (ordinal: number): string => `data-nx-typesense-${ordinal}`;

@@ -1,7 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { checksum, readFiles } from "../kubernetes/config-files.ts";
-import { exporter } from "../kubernetes/exporter.ts";
-import type { ExporterSettings } from "../kubernetes/exporter.ts";
+import { exporter, type ExporterSettings } from "../kubernetes/exporter.ts";
 import { configMap } from "../kubernetes/objects.ts";
 import { configFiles } from "../kubernetes/pod.ts";
 import { typesenseExporter } from "./endpoint.ts";

@@ -1,10 +1,8 @@
 import type { NodePool, TypesenseSettings } from "../settings/index.ts";
 import type { Connection } from "../contract/connection.ts";
 import { portName } from "../contract/endpoint.ts";
-import { readFiles } from "../kubernetes/config-files.ts";
-import type { Files } from "../kubernetes/config-files.ts";
-import { configFiles, scratch } from "../kubernetes/pod.ts";
-import type { EnvironmentValue, PodArgs, SidecarArgs } from "../kubernetes/pod.ts";
+import { readFiles, type Files } from "../kubernetes/config-files.ts";
+import { configFiles, scratch, type EnvironmentValue, type PodArgs, type SidecarArgs } from "../kubernetes/pod.ts";
 import { podHosts } from "../kubernetes/stateful-set.ts";
 import { peering, snapshots, typesense } from "./endpoint.ts";
 
@@ -91,7 +89,7 @@ const snapshotServer = (image: string): SidecarArgs => {
     name: "snapshots",
     image,
     // A snapshot is there as soon as Typesense has written it.
-    args: ["serve", "webdav", backupFolder, `--addr=:${String(port)}`, "--dir-cache-time=0s"],
+    args: ["serve", "webdav", backupFolder, `--addr=:${port}`, "--dir-cache-time=0s"],
     env: { RCLONE_CONFIG: "", RCLONE_USER: snapshotUser, RCLONE_PASS: key },
     mounts: { data, tmp: "/tmp" },
     resources: { requests: { cpu: "10m", memory: "32Mi" }, limits: { cpu: "1", memory: "128Mi" } },
@@ -133,9 +131,9 @@ export function typesensePod({ settings, image, pool, checksums, rcloneImage }: 
       image,
       args: [
         `--data-dir=${data}`,
-        `--api-port=${String(typesense.port)}`,
+        `--api-port=${typesense.port}`,
         "--enable-cors",
-        ...(hasPeers ? [`--nodes=${nodes}`, `--peering-port=${String(peeringPort)}`] : []),
+        ...(hasPeers ? [`--nodes=${nodes}`, `--peering-port=${peeringPort}`] : []),
       ],
       env: { TYPESENSE_API_KEY: key, ...(hasPeers && { TYPESENSE_PEERING_ADDRESS: podAddress }) },
       ports: { ...typesense.ports, ...(hasPeers && peering.ports) },

@@ -1,7 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { NodePool, TypesenseSettings } from "../settings/index.ts";
-import { connectionTo } from "../contract/connection.ts";
-import type { Connection } from "../contract/connection.ts";
+import { connectionTo, type Connection } from "../contract/connection.ts";
 import type { SearchStore, SharedVariables } from "../contract/stores.ts";
 import { checksum } from "../kubernetes/config-files.ts";
 import { configMap, opaqueSecret } from "../kubernetes/objects.ts";
@@ -12,8 +11,7 @@ import type { Destination } from "../object-store/transfer.ts";
 import { generatedPassword } from "../passwords/generated-password.ts";
 import { TypesenseBackups } from "./backup/typesense-backups.ts";
 import { typesense } from "./endpoint.ts";
-import { exportTypesense } from "./exporter.ts";
-import type { TypesenseExporterArgs } from "./exporter.ts";
+import { exportTypesense, type TypesenseExporterArgs } from "./exporter.ts";
 import { checkScript, key, peerNames, peersCheck, peerScripts, protocol, typesensePod } from "./pods.ts";
 
 export interface TypesenseArgs {

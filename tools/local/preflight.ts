@@ -1,5 +1,4 @@
-import { inspectMachine, requiredControllers, requiredPrograms } from "./machine.ts";
-import type { Machine } from "./machine.ts";
+import { inspectMachine, requiredControllers, requiredPrograms, type Machine } from "./machine.ts";
 import { linkPool } from "./node/link.ts";
 
 /** A prerequisite that the machine does not meet, and the fix. */

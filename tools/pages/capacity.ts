@@ -1,8 +1,7 @@
 import { bytes, cores } from "../../components/capacity/amounts.ts";
 import { nodesNeeded } from "../../components/capacity/placement.ts";
 import type { Pool } from "../../components/capacity/pools.ts";
-import { added, sumOf } from "../../components/capacity/sums.ts";
-import type { Sum } from "../../components/capacity/sums.ts";
+import { added, sumOf, type Sum } from "../../components/capacity/sums.ts";
 import type { Workload } from "../../components/capacity/workload.ts";
 import { code, table } from "./markdown.ts";
 

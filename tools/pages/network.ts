@@ -1,7 +1,5 @@
-import { namespaces, operatorsNamespace } from "../../components/contract/names.ts";
-import type { Namespace } from "../../components/contract/names.ts";
-import { isOurs } from "../../components/network/flow.ts";
-import type { Flow, Foreign, Ours } from "../../components/network/flow.ts";
+import { namespaces, operatorsNamespace, type Namespace } from "../../components/contract/names.ts";
+import { isOurs, type Flow, type Foreign, type Ours } from "../../components/network/flow.ts";
 import { flows } from "../../components/network/flows.ts";
 import { settingsSchema } from "../../components/settings/schema.ts";
 import { stackSettings } from "./given-settings.ts";

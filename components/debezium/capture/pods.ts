@@ -1,8 +1,7 @@
 import type { NodePool } from "../../settings/index.ts";
 import { psql } from "../../contract/psql.ts";
 import type { PostgresqlStore } from "../../contract/stores.ts";
-import { configFiles, secretFiles } from "../../kubernetes/pod.ts";
-import type { JobPodArgs } from "../../kubernetes/pod.ts";
+import { configFiles, secretFiles, type JobPodArgs } from "../../kubernetes/pod.ts";
 import { captureInit } from "./endpoint.ts";
 
 export const job = "nx-postgresql-cdc-init";

@@ -1,6 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { exporter } from "../../kubernetes/exporter.ts";
-import type { ExporterSettings } from "../../kubernetes/exporter.ts";
+import { exporter, type ExporterSettings } from "../../kubernetes/exporter.ts";
 import { kafkaExporter } from "./endpoint.ts";
 
 export interface KafkaExporterArgs {

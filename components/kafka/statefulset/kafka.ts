@@ -1,8 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import type { KafkaSettings, NodePool } from "../../settings/index.ts";
-import { connectionTo, credentialFor } from "../../contract/connection.ts";
-import type { Connection } from "../../contract/connection.ts";
+import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
 import type { KafkaStore, SharedVariables } from "../../contract/stores.ts";
 import { checksum, readFiles } from "../../kubernetes/config-files.ts";
 import { initJob } from "../../kubernetes/init-job.ts";
@@ -11,11 +10,9 @@ import { service } from "../../kubernetes/service.ts";
 import { statefulSet } from "../../kubernetes/stateful-set.ts";
 import type { VolumeClaims } from "../../kubernetes/volume-claims.ts";
 import { sharedVariables } from "../shared-variables.ts";
-import { KafkaUser, mechanism } from "../user.ts";
-import type { KafkaUserArgs } from "../user.ts";
+import { KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
 import { kafka } from "./endpoint.ts";
-import { exportKafka } from "./exporter.ts";
-import type { KafkaExporterArgs } from "./exporter.ts";
+import { exportKafka, type KafkaExporterArgs } from "./exporter.ts";
 import {
   bootstrapServers,
   brokerPod,

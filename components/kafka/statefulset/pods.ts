@@ -5,8 +5,7 @@ import { parseQuantity } from "../../settings/quantity.ts";
 import type { Connection } from "../../contract/connection.ts";
 import { portName } from "../../contract/endpoint.ts";
 import { serviceHost } from "../../contract/names.ts";
-import { fill } from "../../kubernetes/config-files.ts";
-import type { Files } from "../../kubernetes/config-files.ts";
+import { fill, type Files } from "../../kubernetes/config-files.ts";
 import { configFiles, inMemory, scratch, secretFiles } from "../../kubernetes/pod.ts";
 import type { EnvironmentValue, JobPodArgs, PodArgs } from "../../kubernetes/pod.ts";
 import { podHosts } from "../../kubernetes/stateful-set.ts";
@@ -51,7 +50,7 @@ export const bootstrapServers = ({ brokers }: KafkaSettings): string => hosts(br
 export const commonProperties = (template: string, settings: KafkaSettings): string =>
   fill(template, {
     voters: hosts(controllers, "controller")
-      .map((host, node) => `${String(node)}@${host}`)
+      .map((host, node) => `${node}@${host}`)
       .join(","),
     data,
     ...brokerNumbers(settings),
@@ -63,9 +62,7 @@ export function topicFiles(topics: KafkaSettings["topics"]): Files {
   const lines = (texts: readonly string[]) => texts.map((text) => `${text}\n`).join("");
   return {
     topics: lines(
-      entries.map(
-        ([topic, { partitions, replicationFactor }]) => `${topic} ${String(partitions)} ${String(replicationFactor)}`,
-      ),
+      entries.map(([topic, { partitions, replicationFactor }]) => `${topic} ${partitions} ${replicationFactor}`),
     ),
     ...Object.fromEntries(
       entries.map(([topic, { config }]) => [
@@ -99,14 +96,14 @@ export function refuseTopicChanges(before: string, after: string): void {
     return [
       ...(partitions < now.partitions
         ? [
-            `topic ${topic} has ${String(now.partitions)} partitions and cannot be reduced to ${String(partitions)}: ` +
+            `topic ${topic} has ${now.partitions} partitions and cannot be reduced to ${partitions}: ` +
               "keys would move to other partitions. " +
               `Run ${setting("partitions", now.partitions)}, or declare a topic with another name`,
           ]
         : []),
       ...(replicas !== now.replicas
         ? [
-            `topic ${topic} has replication factor ${String(now.replicas)}; changing it to ${String(replicas)} ` +
+            `topic ${topic} has replication factor ${now.replicas}; changing it to ${replicas} ` +
               `is not supported. Run ${setting("replicationFactor", now.replicas)}`,
           ]
         : []),

@@ -2,23 +2,20 @@ import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi } from "../../cluster/api.ts";
 import type { KafkaAccess, KafkaSettings, NodePool, ResourceSettings } from "../../settings/index.ts";
-import { connectionTo, credentialFor } from "../../contract/connection.ts";
-import type { Connection } from "../../contract/connection.ts";
+import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
 import { commonLabels, serviceHost } from "../../contract/names.ts";
 import type { KafkaStore, SharedVariables } from "../../contract/stores.ts";
 import { checksum, readFiles } from "../../kubernetes/config-files.ts";
 import { configMap } from "../../kubernetes/objects.ts";
 import { keepsSize } from "../../kubernetes/volume-sizes.ts";
 import { sharedVariables } from "../shared-variables.ts";
-import { KafkaUser, mechanism } from "../user.ts";
-import type { KafkaUserArgs } from "../user.ts";
+import { KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
 import { explainFailures } from "./conditions.ts";
 import { customResource, reconciled } from "./custom-resource.ts";
 import { brokers, cluster, pools } from "./endpoints.ts";
 import { kafkaCluster, metrics, rebalanceTemplate } from "./kafka-cluster.ts";
 import { nodePools } from "./node-pools.ts";
-import { kafkaTopic, objectNameOf, refuseFewerPartitions } from "./topics.ts";
-import type { Topic } from "./topics.ts";
+import { kafkaTopic, objectNameOf, refuseFewerPartitions, type Topic } from "./topics.ts";
 import { KafkaUsers } from "./users-component.ts";
 import { applicationAcls, captureAcls } from "./users.ts";
 
@@ -71,7 +68,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
     const own = { parent: this };
     const { client } = brokers.ports;
     // One name for any number of brokers. Brokers tell clients their own names, which resolve in every namespace.
-    this.bootstrapServers = `${serviceHost(serviceName, namespace)}:${String(client)}`;
+    this.bootstrapServers = `${serviceHost(serviceName, namespace)}:${client}`;
 
     const createUser = ({ username, namespace, passwordVersion }: KafkaUserArgs) =>
       new KafkaUser({ username, namespace, passwordVersion, bootstrapServers: this.bootstrapServers }, own);

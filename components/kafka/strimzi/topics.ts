@@ -38,7 +38,7 @@ export function refuseFewerPartitions(before: Topic, after: Topic): void {
   if (wanted >= now) return;
   const topic = after.spec?.topicName ?? after.metadata?.name ?? "";
   throw new Error(
-    `topic ${topic} has ${String(now)} partitions and cannot be reduced to ${String(wanted)}: ` +
+    `topic ${topic} has ${now} partitions and cannot be reduced to ${wanted}: ` +
       "keys would move to other partitions. " +
       `Run ${setCommand(["kafka", "topics", topic, "partitions"], now)}, ` +
       "or declare a topic with another name",

@@ -3,8 +3,7 @@ import { opaqueSecret } from "../../kubernetes/objects.ts";
 import type { KafkaUser } from "../user.ts";
 import { customResource, reconciled } from "./custom-resource.ts";
 import { brokers } from "./endpoints.ts";
-import { checkUserName, kafkaUser, passwords } from "./users.ts";
-import type { Acl } from "./users.ts";
+import { checkUserName, kafkaUser, passwords, type Acl } from "./users.ts";
 
 export interface KafkaUsersArgs {
   /** Tells why a user cannot be made ready. */

@@ -1,5 +1,4 @@
-import { storeInUse } from "../../settings/index.ts";
-import type { Settings } from "../../settings/index.ts";
+import { storeInUse, type Settings } from "../../settings/index.ts";
 import { usesBarmanCloud, usesCertManager, usesCloudNativePg, usesStrimzi } from "../../operators/installed.ts";
 import { redisBackup } from "../../redis/endpoint.ts";
 import { typesenseBackup } from "../../typesense/endpoint.ts";
@@ -32,7 +31,7 @@ function backupAges(settings: Settings): readonly (readonly [age: string, hours:
 const backupAlert = (ages: ReturnType<typeof backupAges>): Alert => ({
   name: "BanaBackupTooOld",
   summary: "The last backup of a store is {{ $value | humanizeDuration }} old, or there is none",
-  expr: ages.map(([age, hours]) => `(${age}) > ${String(hours * 3600)}`).join(" or "),
+  expr: ages.map(([age, hours]) => `(${age}) > ${hours * 3600}`).join(" or "),
   // The first backup needs time.
   for: "1h",
   severity: "warning",
@@ -58,7 +57,7 @@ const certificateAlert = (ends: ReturnType<typeof certificates>): Alert => ({
   name: "BanaCertificateExpires",
   summary:
     "A certificate of the data layer ends in {{ $value | humanizeDuration }}, and its operator has not renewed it",
-  expr: ends.map(([end, days]) => `${end} - time() < ${String(days * 86_400)}`).join(" or "),
+  expr: ends.map(([end, days]) => `${end} - time() < ${days * 86_400}`).join(" or "),
   for: "1h",
   severity: "warning",
   command: "kubectl get certificates.cert-manager.io --all-namespaces",

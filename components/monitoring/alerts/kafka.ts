@@ -48,7 +48,7 @@ export const kafkaAlerts = (settings: Settings): readonly Alert[] => [
     name: "BanaKafkaConsumerLag",
     summary: "Consumer group {{ $labels.consumergroup }} is {{ $value }} messages behind in topic {{ $labels.topic }}",
     expr:
-      `${signals.lag} > ${String(settings.monitoring.alerts.consumerLag)} ` +
+      `${signals.lag} > ${settings.monitoring.alerts.consumerLag} ` +
       `unless on (${layer}, consumergroup) ${signals.abandoned}`,
     for: "15m",
     severity: "warning",

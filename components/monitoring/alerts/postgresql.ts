@@ -35,8 +35,8 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
       ? ([
           {
             name: "BanaPostgresqlReplicaMissing",
-            summary: `{{ $value }} of ${String(expected)} replicas follow PostgreSQL's primary: another loss may stop it`,
-            expr: `(${replicas} or 0 * ${answers}) < ${String(expected)} ${whileUp}`,
+            summary: `{{ $value }} of ${expected} replicas follow PostgreSQL's primary: another loss may stop it`,
+            expr: `(${replicas} or 0 * ${answers}) < ${expected} ${whileUp}`,
             for: "10m",
             severity: "warning",
             command: pods,
@@ -48,7 +48,7 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
       name: "BanaPostgresqlKeepsWal",
       summary:
         "PostgreSQL keeps {{ $value | humanize1024 }}B of WAL for slot {{ $labels.slot_name }}, which is lost at twice as much",
-      expr: `${keptWal} > ${String(limit / 2)}`,
+      expr: `${keptWal} > ${limit / 2}`,
       for: "5m",
       severity: "warning",
       command: query("select slot_name, active, safe_wal_size from pg_replication_slots"),
@@ -57,7 +57,7 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
     {
       name: "BanaPostgresqlConnectionsUsed",
       summary: "{{ $value | humanizePercentage }} of PostgreSQL's connections are used: soon it refuses new ones",
-      expr: `${connections} > ${String(monitoring.alerts.connections / 100)}`,
+      expr: `${connections} > ${monitoring.alerts.connections / 100}`,
       for: "5m",
       severity: "warning",
       command: query(
@@ -94,7 +94,7 @@ const archiveAlerts = ({ postgresql }: Settings): readonly Alert[] => [
     name: "BanaPostgresqlArchiveFails",
     summary: "PostgreSQL cannot archive its WAL: a recovery would lose what was written since, and its volume fills",
     expr: `${postgresqlInUse(postgresql).archive.failing} > 0`,
-    for: `${String(postgresql.backup.maxWalAge)}m`,
+    for: `${postgresql.backup.maxWalAge}m`,
     severity: "warning",
     command: `${kubectl} logs --selector cnpg.io/instanceRole=primary --container plugin-barman-cloud --tail 20`,
     section: "Backups are too old",

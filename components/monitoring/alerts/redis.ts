@@ -27,7 +27,7 @@ export const redisAlerts = ({ redis, monitoring }: Settings): readonly Alert[] =
   {
     name: "BanaRedisMemoryUsed",
     summary: "A Redis node uses {{ $value | humanizePercentage }} of its memory: when it is full, it refuses writes",
-    expr: `${signals.memory} > ${String(monitoring.alerts.redisMemory / 100)}`,
+    expr: `${signals.memory} > ${monitoring.alerts.redisMemory / 100}`,
     for: "10m",
     severity: "warning",
     command:

@@ -1,12 +1,10 @@
 /** Looks into the servers of a layer that somebody made by hand, before this program replaces them. */
 import type { ClusterApi, ObjectReference } from "../../cluster/api.ts";
-import { NoAnswer } from "../../cluster/exec.ts";
-import type { Place } from "../../cluster/exec.ts";
+import { NoAnswer, type Place } from "../../cluster/exec.ts";
 import { describePlaces, passwordsIn } from "../passwords.ts";
 import { ForeignDataLayer } from "../refusal.ts";
 import type { HandMade } from "./facts.ts";
-import { foreignServers, placeIn } from "./servers.ts";
-import type { Server } from "./servers.ts";
+import { foreignServers, placeIn, type Server } from "./servers.ts";
 
 export interface Expected {
   /** Whether PostgreSQL and Kafka are to run in StatefulSets, as those made by hand do. */
@@ -118,7 +116,7 @@ const property = (properties: string, name: string): string | undefined =>
 async function clusterOf(kafka: Server, look: Look): Promise<string | undefined> {
   const file = `${dataFolder(kafka)}/meta.properties`;
   const brokers = Array.from({ length: kafka.spec.replicas }, (_, ordinal) =>
-    look(placeIn(kafka, `${kafka.metadata.name}-${String(ordinal)}`), "read the ID of its cluster", "cat", file),
+    look(placeIn(kafka, `${kafka.metadata.name}-${ordinal}`), "read the ID of its cluster", "cat", file),
   );
   const properties = await Promise.all(brokers);
   const numbers = properties.map((each) => property(each, "node.id"));

@@ -131,5 +131,5 @@ export const primaryUpdateMethod = ({ caSecret }: ObjectStoreInUse): ClusterSpec
 
 /** Parameters of PostgreSQL that the archive needs. */
 export const archiveParameters = ({ archiveTimeout }: PostgresqlBackupSettings): Readonly<Record<string, string>> => ({
-  archive_timeout: `${String(archiveTimeout)}s`,
+  archive_timeout: `${archiveTimeout}s`,
 });

@@ -1,6 +1,5 @@
 import type { PostgresqlSettings } from "../../settings/index.ts";
-import { connectionTo, credentialFor } from "../../contract/connection.ts";
-import type { Connection } from "../../contract/connection.ts";
+import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
 import type { Credential } from "../../contract/credential.ts";
 import { clusterCheck } from "./cluster.ts";
 import { namespace, port, services } from "./names.ts";

@@ -3,8 +3,7 @@ import type { Settings } from "../../settings/index.ts";
 import { Refusal } from "../../contract/messages.ts";
 import { isOfDataLayer } from "../../contract/names.ts";
 import { hibernation, plannedClusters } from "./clusters.ts";
-import { mayHaveData } from "./state.ts";
-import type { LiveClusters } from "./state.ts";
+import { mayHaveData, type LiveClusters } from "./state.ts";
 
 /** An update would delete a PostgreSQL cluster that no update has stopped before. Nothing was changed. */
 export class RefusedDeletion extends Refusal {}

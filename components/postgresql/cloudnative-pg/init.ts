@@ -1,7 +1,6 @@
 import type { NodePool } from "../../settings/index.ts";
 import { serviceHost } from "../../contract/names.ts";
-import { configFiles, secretFiles } from "../../kubernetes/pod.ts";
-import type { JobPodArgs } from "../../kubernetes/pod.ts";
+import { configFiles, secretFiles, type JobPodArgs } from "../../kubernetes/pod.ts";
 import { database } from "../names.ts";
 import { initDatabase } from "./endpoints.ts";
 import { namespace, port, services } from "./names.ts";

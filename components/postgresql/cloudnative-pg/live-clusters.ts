@@ -4,8 +4,7 @@ import { Refusal } from "../../contract/messages.ts";
 import { apiVersion } from "./api.ts";
 import { plannedClusters } from "./clusters.ts";
 import { namespace } from "./names.ts";
-import { phases } from "./state.ts";
-import type { ClusterState, LiveClusters } from "./state.ts";
+import { phases, type ClusterState, type LiveClusters } from "./state.ts";
 
 /** Stands in for a cluster that may not be read. */
 const running: ClusterState = { status: { phase: phases.healthy, readyInstances: 1 } };

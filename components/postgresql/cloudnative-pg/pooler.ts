@@ -1,5 +1,4 @@
-import { poolerConnections } from "../../settings/index.ts";
-import type { NodePool, PgBouncerSettings } from "../../settings/index.ts";
+import { poolerConnections, type NodePool, type PgBouncerSettings } from "../../settings/index.ts";
 import { commonLabels } from "../../contract/names.ts";
 import type { PoolerSpec } from "./api.ts";
 import { pooler } from "./endpoints.ts";

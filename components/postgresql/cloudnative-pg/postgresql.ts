@@ -18,8 +18,7 @@ import type { ClusterSpec, DatabaseSpec, PoolerSpec } from "./api.ts";
 import { primaryUpdateMethod } from "./backup-store.ts";
 import { Backups } from "./backups.ts";
 import { clusterSpec } from "./cluster.ts";
-import { hibernation, plannedClusters } from "./clusters.ts";
-import type { PlannedCluster } from "./clusters.ts";
+import { hibernation, plannedClusters, type PlannedCluster } from "./clusters.ts";
 import { connectionsOf } from "./connections.ts";
 import { databaseSpec } from "./database.ts";
 import { pooler, primaryOf, replicasOf } from "./endpoints.ts";
@@ -30,8 +29,7 @@ import { operatorObject } from "./object.ts";
 import { poolerSpec } from "./pooler.ts";
 import { clusterBackup } from "./recovery.ts";
 import { settling } from "./settled.ts";
-import { mayHaveData } from "./state.ts";
-import type { LiveClusters } from "./state.ts";
+import { mayHaveData, type LiveClusters } from "./state.ts";
 import { Watchdog } from "./watchdog.ts";
 
 /** ConfigMap with the scripts that run in the operator's pods. */

@@ -8,8 +8,7 @@ import { apiVersion } from "./api.ts";
 import { causesOf } from "./causes.ts";
 import { clusterName, namespace } from "./names.ts";
 import { Progress, stageOf } from "./progress.ts";
-import { hasNoData, pendingWork, phases } from "./state.ts";
-import type { ClusterState } from "./state.ts";
+import { hasNoData, pendingWork, phases, type ClusterState } from "./state.ts";
 import { enlargeClaims } from "./volumes.ts";
 
 const MINUTE_MS = 60 * 1000;

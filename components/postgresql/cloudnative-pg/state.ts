@@ -35,7 +35,7 @@ export function pendingWork({ metadata, spec, status }: ClusterState): string | 
   const { phase = "unknown phase", phaseReason = "", readyInstances = 0 } = status ?? {};
   if (phase !== phases.healthy) return phaseReason === "" ? phase : `${phase} (${phaseReason})`;
   const wanted = spec?.instances ?? 1;
-  return readyInstances < wanted ? `${String(readyInstances)} of ${String(wanted)} servers are ready` : undefined;
+  return readyInstances < wanted ? `${readyInstances} of ${wanted} servers are ready` : undefined;
 }
 
 /**

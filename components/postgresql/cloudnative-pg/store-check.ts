@@ -1,8 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { settingAt } from "../../settings/commands.ts";
 import type { NodePool, ObjectStoreInUse, PostgresqlBackupSettings } from "../../settings/index.ts";
-import { configFiles, secretFiles } from "../../kubernetes/pod.ts";
-import type { EnvironmentValue, JobPodArgs } from "../../kubernetes/pod.ts";
+import { configFiles, secretFiles, type EnvironmentValue, type JobPodArgs } from "../../kubernetes/pod.ts";
 import { caKey } from "../../object-store/secret-keys.ts";
 import { directory, storeEnvironment } from "./backup-store.ts";
 import { storeCheck } from "./endpoints.ts";

@@ -4,8 +4,7 @@ import type { NodePool } from "../../settings/index.ts";
 import { portName } from "../../contract/endpoint.ts";
 import { commonLabels } from "../../contract/names.ts";
 import { checksum, readFiles } from "../../kubernetes/config-files.ts";
-import { leavingLostNodes, configFiles, restrictedPod } from "../../kubernetes/pod.ts";
-import type { PodArgs } from "../../kubernetes/pod.ts";
+import { leavingLostNodes, configFiles, restrictedPod, type PodArgs } from "../../kubernetes/pod.ts";
 import { watchdog } from "./endpoints.ts";
 
 const name = watchdog.pods["app.kubernetes.io/name"];

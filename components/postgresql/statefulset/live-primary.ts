@@ -1,5 +1,4 @@
-import { serverNames } from "../../settings/index.ts";
-import type { ServerName } from "../../settings/index.ts";
+import { serverNames, type ServerName } from "../../settings/index.ts";
 import type { ClusterApi } from "../../cluster/api.ts";
 import { postgresql } from "./endpoints.ts";
 

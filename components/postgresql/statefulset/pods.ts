@@ -1,8 +1,6 @@
-import { serverNames } from "../../settings/index.ts";
-import type { NodePool, PostgresqlSettings, ServerName } from "../../settings/index.ts";
+import { serverNames, type NodePool, type PostgresqlSettings, type ServerName } from "../../settings/index.ts";
 import { serviceHost } from "../../contract/names.ts";
-import { configFiles, inMemory, scratch, secretFiles } from "../../kubernetes/pod.ts";
-import type { PodArgs } from "../../kubernetes/pod.ts";
+import { configFiles, inMemory, scratch, secretFiles, type PodArgs } from "../../kubernetes/pod.ts";
 import { database, roles } from "../names.ts";
 import { specified, vanishedClients } from "../parameters.ts";
 import { postgresql, primary, replica, server } from "./endpoints.ts";
@@ -38,7 +36,7 @@ export interface CredentialSecrets {
 }
 
 const options = (parameters: Readonly<Record<string, string | number>>): string[] =>
-  Object.entries(parameters).flatMap(([name, value]) => ["-c", `${name}=${String(value)}`]);
+  Object.entries(parameters).flatMap(([name, value]) => ["-c", `${name}=${value}`]);
 
 /** Departures from the specification; docs/departures.md gives the reasons. */
 const departures = (settings: PostgresqlSettings) => ({
@@ -82,7 +80,7 @@ export function replicaArguments(settings: PostgresqlSettings, name: ServerName)
     primary_slot_name: replicationSlot,
     sync_replication_slots: "on",
     primary_conninfo: Object.entries(source)
-      .map(([key, value]) => `${key}=${String(value)}`)
+      .map(([key, value]) => `${key}=${value}`)
       .join(" "),
   });
 }

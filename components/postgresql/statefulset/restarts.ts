@@ -1,5 +1,4 @@
-import { checksum } from "../../kubernetes/config-files.ts";
-import type { Files } from "../../kubernetes/config-files.ts";
+import { checksum, type Files } from "../../kubernetes/config-files.ts";
 
 /** Read anew whenever they run, or only by a server whose role changes, which restarts it: a change needs no restart. */
 const withoutRestart = ["alive.sh", "alive-replica.sh", "check.sh", "stop.sh", "promote.sh"];

@@ -1,8 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi } from "../../cluster/api.ts";
 import type { ServerName } from "../../settings/index.ts";
-import { roleOf } from "./live-primary.ts";
-import type { Server } from "./live-primary.ts";
+import { roleOf, type Server } from "./live-primary.ts";
 import { otherServer } from "./pods.ts";
 import { queryOn } from "./query.ts";
 

@@ -2,8 +2,7 @@ import type { NodePool, RedisSettings } from "../../settings/index.ts";
 import { redisBytes } from "../../settings/quantity.ts";
 import { scratch, secretFiles } from "../../kubernetes/pod.ts";
 import type { EnvironmentValue, InitContainerArgs, JobPodArgs } from "../../kubernetes/pod.ts";
-import { scripts, storeContainer, transferPod, uploadContainer } from "../../object-store/transfer.ts";
-import type { Transfer } from "../../object-store/transfer.ts";
+import { scripts, storeContainer, transferPod, uploadContainer, type Transfer } from "../../object-store/transfer.ts";
 import { redis, redisBackup, redisRestore } from "../endpoint.ts";
 
 export const backupName = redisBackup.pods["app.kubernetes.io/name"];
@@ -25,7 +24,7 @@ export interface BackupPodArgs extends Transfer {
 /** A dump has at most `maxmemory` of each master, and a restore needs little beside it. */
 function space({ masters, maxmemory }: RedisSettings): string {
   const mebibytes = Math.ceil(((redisBytes(maxmemory) ?? 0) * masters) / 2 ** 20);
-  return `${String(mebibytes + 64)}Mi`;
+  return `${mebibytes + 64}Mi`;
 }
 
 const pod = ({ settings, objectStore, pool }: BackupPodArgs, labels: JobPodArgs["labels"]) =>

@@ -5,8 +5,7 @@ import { backupJobs } from "../../object-store/backup-jobs.ts";
 import { storeLogin } from "../../object-store/login.ts";
 import type { Destination } from "../../object-store/transfer.ts";
 import { redis } from "../endpoint.ts";
-import { backupName, backupPod, restoreName, restorePod, store } from "./pods.ts";
-import type { BackupPodArgs } from "./pods.ts";
+import { backupName, backupPod, restoreName, restorePod, store, type BackupPodArgs } from "./pods.ts";
 
 export interface RedisBackupsArgs extends Omit<BackupPodArgs, "login">, Destination {}
 

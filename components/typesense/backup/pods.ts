@@ -1,9 +1,7 @@
 import type { NodePool, TypesenseSettings } from "../../settings/index.ts";
-import { claimed, scratch } from "../../kubernetes/pod.ts";
-import type { InitContainerArgs, JobPodArgs } from "../../kubernetes/pod.ts";
+import { claimed, scratch, type InitContainerArgs, type JobPodArgs } from "../../kubernetes/pod.ts";
 import { podHosts } from "../../kubernetes/stateful-set.ts";
-import { scripts, storeContainer, transferPod, uploadContainer } from "../../object-store/transfer.ts";
-import type { Transfer } from "../../object-store/transfer.ts";
+import { scripts, storeContainer, transferPod, uploadContainer, type Transfer } from "../../object-store/transfer.ts";
 import { claimOf, snapshots, typesense, typesenseBackup, typesenseRestore } from "../endpoint.ts";
 import { backupFolder, data, key, snapshotUser } from "../pods.ts";
 

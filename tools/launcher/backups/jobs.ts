@@ -3,8 +3,7 @@ import { backupAnnotations } from "../../../components/object-store/annotations.
 import { redisBackup, redisRestore } from "../../../components/redis/endpoint.ts";
 import { typesenseBackup, typesenseRestore } from "../../../components/typesense/endpoint.ts";
 import { duration, seconds } from "./duration.ts";
-import { newestFirst } from "./report.ts";
-import type { BaseBackup, ServerReport } from "./report.ts";
+import { newestFirst, type BaseBackup, type ServerReport } from "./report.ts";
 
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;

@@ -4,8 +4,7 @@ import { hibernation } from "../../../components/postgresql/cloudnative-pg/clust
 import { namespace } from "../../../components/postgresql/cloudnative-pg/names.ts";
 import { duration, seconds } from "./duration.ts";
 import type { Archiver, BackupObject, ClusterObject, ObjectStoreObject, PostgresqlBackups } from "./objects.ts";
-import { newestFirst } from "./report.ts";
-import type { BackupState, BaseBackup, ServerReport } from "./report.ts";
+import { newestFirst, type BackupState, type BaseBackup, type ServerReport } from "./report.ts";
 
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;
@@ -164,7 +163,7 @@ function archiveProblems(archiver: Archiver | string | undefined, { store, clust
     if (waiting === 0 || !(isFailing || waited > limit(store, "maxWalAge") * MINUTE)) return [];
     const since = lastArchived === null ? "ever" : `since ${lastArchived}`;
     return [
-      `WAL was not archived ${since}: ${String(waiting)} files wait, the oldest for ${duration(waited)}. What was written ` +
+      `WAL was not archived ${since}: ${waiting} files wait, the oldest for ${duration(waited)}. What was written ` +
         `since then is lost with the cluster. Cause: ${log}`,
     ];
   }

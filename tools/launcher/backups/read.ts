@@ -8,8 +8,7 @@ import { namespace } from "../../../components/postgresql/cloudnative-pg/names.t
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { storedBackups } from "../restore/stored.ts";
-import { jobStores, leftNames } from "./jobs.ts";
-import type { CronJobObject, JobBackups, JobObject, PodObject } from "./jobs.ts";
+import { jobStores, leftNames, type CronJobObject, type JobBackups, type JobObject, type PodObject } from "./jobs.ts";
 import type { Archiver, BackupObject, ClusterObject, ObjectStoreObject, PostgresqlBackups } from "./objects.ts";
 
 const TIMEOUT_MS = 30_000;
@@ -72,7 +71,7 @@ async function readArchiver(kubectl: Kubectl, pod: string): Promise<Archiver | s
     inPrimary(kubectl, pod, ["sh", "-c", fileText("last-commit.sh")]),
   ]);
   if (archiver.code !== 0) {
-    return archiver.stderr.trim().split("\n").at(0) || `no answer in ${String(TIMEOUT_MS / 1000)} s`;
+    return archiver.stderr.trim().split("\n").at(0) || `no answer in ${TIMEOUT_MS / 1000} s`;
   }
   const lastCommit = commit.code === 0 ? commit.stdout.trim() : "";
   return { ...(JSON.parse(archiver.stdout) as Archiver), ...(lastCommit !== "" && { lastCommit }) };

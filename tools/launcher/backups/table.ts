@@ -35,7 +35,7 @@ function serverLines(report: ServerReport): string[] {
     ...(logAge === undefined ? [] : [`  last WAL archived ${duration(logAge)} ago`]),
     ...(state === "deleted" ? [] : [backups.length === 0 ? "  no backups" : "  backups:"]),
     ...backups.slice(0, LISTED).map((backup) => `  ${line(backup)}`),
-    ...(hidden > 0 ? [`    and ${String(hidden)} older ones, which --json lists`] : []),
+    ...(hidden > 0 ? [`    and ${hidden} older ones, which --json lists`] : []),
     ...problems.map((problem) => `  PROBLEM: ${problem}`),
   ];
 }

@@ -69,7 +69,7 @@ export function exitReasons({ status }: PodStatus): string[] {
   return containers.flatMap(({ name, state, lastState }) => {
     const { exitCode = 0, message = "" } = state?.terminated ?? lastState?.terminated ?? {};
     const line = message.trim().split("\n").at(-1) ?? "";
-    return exitCode === 0 || line === "" ? [] : [`${name} exited with ${String(exitCode)}: ${line}`];
+    return exitCode === 0 || line === "" ? [] : [`${name} exited with ${exitCode}: ${line}`];
   });
 }
 

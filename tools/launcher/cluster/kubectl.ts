@@ -24,7 +24,7 @@ export async function forward(
   kubectl: Kubectl,
   { namespace, service, port }: { readonly namespace: string; readonly service: string; readonly port: number },
 ): Promise<PortForward> {
-  const target = ["--namespace", namespace, `service/${service}`, `:${String(port)}`];
+  const target = ["--namespace", namespace, `service/${service}`, `:${port}`];
   const child = spawn(kubectl.program, [...kubectl.cluster, "port-forward", "--address=127.0.0.1", ...target], {
     env: kubectl.env,
     stdio: ["ignore", "pipe", "pipe"],

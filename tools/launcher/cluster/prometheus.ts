@@ -33,7 +33,7 @@ export async function firingAlerts(kubectl: Kubectl): Promise<readonly string[]>
 export async function openPrometheus(kubectl: Kubectl): Promise<number> {
   const forwarded = await forward(kubectl, prometheus);
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => forwarded.stop());
-  console.log(`Prometheus  http://127.0.0.1:${String(forwarded.port)} until you press Ctrl-C`);
+  console.log(`Prometheus  http://127.0.0.1:${forwarded.port} until you press Ctrl-C`);
   const stderr = await forwarded.ended;
   if (stderr !== "") console.error(stderr);
   return 0;

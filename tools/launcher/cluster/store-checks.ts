@@ -36,7 +36,7 @@ async function problemsIn(
   if (problems.length > 0) return problems;
   // kubectl's own last line only repeats the exit code.
   const errors = nonEmptyLines(stderr).filter((line) => !line.startsWith("command terminated with exit code"));
-  return [`its check failed: ${errors.at(-1) ?? `no answer in ${String(TIMEOUT_MS / 1000)} s`}`];
+  return [`its check failed: ${errors.at(-1) ?? `no answer in ${TIMEOUT_MS / 1000} s`}`];
 }
 
 const nonEmptyLines = (text: string): string[] => text.split("\n").filter((line) => line.trim() !== "");

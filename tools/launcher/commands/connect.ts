@@ -71,7 +71,7 @@ async function sendRequests(kubectl: Kubectl, connection: Connection, args: read
     credential?.header === undefined ? {} : { [credential.header]: (await loginOf(kubectl, credential)).password };
   const forwarded = await forward(kubectl, connection);
   try {
-    return await httpClient({ name, origin: `http://127.0.0.1:${String(forwarded.port)}`, headers }, args);
+    return await httpClient({ name, origin: `http://127.0.0.1:${forwarded.port}`, headers }, args);
   } finally {
     forwarded.stop();
   }
@@ -92,7 +92,7 @@ async function forwardUntilInterrupted(kubectl: Kubectl, connection: Connection)
 function connectionDetails(connection: Connection, port: number, username: string | undefined): string {
   const { namespace, service, credential, redirectsToNodes } = connection;
   return [
-    `address   127.0.0.1:${String(port)}, forwarded to ${service}.${namespace} until you press Ctrl-C`,
+    `address   127.0.0.1:${port}, forwarded to ${service}.${namespace} until you press Ctrl-C`,
     ...(username === undefined ? [] : [`user      ${username}`]),
     credential === undefined
       ? "password  none required"

@@ -46,9 +46,7 @@ export async function statusCommand(given: Target): Promise<number> {
     return 1;
   }
   for (const { pid, hostname, timestamp } of locks) {
-    console.log(
-      `stack    updating   process ${String(pid)} on ${hostname}, since ${timestamp}: objects may differ meanwhile`,
-    );
+    console.log(`stack    updating   process ${pid} on ${hostname}, since ${timestamp}: objects may differ meanwhile`);
   }
   const hint = kubectlHint(target);
   const connections = connectionsIn(stack.state, target.stack);

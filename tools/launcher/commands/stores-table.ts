@@ -14,7 +14,7 @@ function rowOf(connection: Connection, kubectl: string): Row {
     store: title,
     endpoint: hostAndPort(connection),
     secret: credential === undefined ? "-" : `${credential.namespace}/${credential.secret}`,
-    connect: `${kubectl} port-forward --namespace ${namespace} service/${service} ${String(port)}:${String(port)}`,
+    connect: `${kubectl} port-forward --namespace ${namespace} service/${service} ${port}:${port}`,
   };
 }
 

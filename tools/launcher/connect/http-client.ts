@@ -24,7 +24,7 @@ async function sendRequest(
   });
   const text = await response.text();
   console.log(prettyPrinted(text));
-  if (!response.ok) console.error(`${String(response.status)} ${response.statusText}`);
+  if (!response.ok) console.error(`${response.status} ${response.statusText}`);
   return response.ok;
 }
 

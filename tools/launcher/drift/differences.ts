@@ -54,7 +54,7 @@ function compare({ path, declared, recorded, live, isHidden }: Field): string[] 
     return Object.keys(declared as object).flatMap((key) => within(key, memberPath(path, key)));
   }
   if (areListsOfOneLength(declared, recorded, live)) {
-    return (declared as unknown[]).flatMap((_, index) => within(index, `${path}[${String(index)}]`));
+    return (declared as unknown[]).flatMap((_, index) => within(index, `${path}[${index}]`));
   }
   return isDeepStrictEqual(recorded, live) ? [] : [message(path, recorded, live, isHidden)];
 }

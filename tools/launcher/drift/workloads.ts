@@ -46,5 +46,5 @@ function shortageOf(recorded: LiveObject, live: LiveObject): string | undefined 
   const [ready, replicas] = isPostgresqlCluster(live)
     ? [status?.readyInstances ?? 0, wanted?.instances ?? 1]
     : [status?.readyReplicas ?? 0, wanted?.replicas ?? 1];
-  return ready >= replicas ? undefined : `${String(ready)} of ${String(replicas)} pods are ready`;
+  return ready >= replicas ? undefined : `${ready} of ${replicas} pods are ready`;
 }

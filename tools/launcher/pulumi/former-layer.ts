@@ -27,7 +27,7 @@ export async function handOverFields(api: ClusterApi, state: ExportedState): Pro
 /** Makes the creator's entry in an object's managed fields one of the manager that applies the object. */
 export const handover = (managers: FieldManagers, applying: string): PatchOperation[] =>
   managers.flatMap((entry, index) => {
-    const place = `/metadata/managedFields/${String(index)}`;
+    const place = `/metadata/managedFields/${index}`;
     if (!isCreator(entry) || managers.some(({ manager }) => manager === applying)) return [];
     return [
       { op: "test", path: `${place}/manager`, value: entry.manager },

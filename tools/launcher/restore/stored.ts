@@ -46,7 +46,7 @@ export async function storedBackups(
         .filter((line) => /^\d{8}T\d{6}Z$/.test(line))
         .sort()
         .reverse();
-    throw new Error(`the object store cannot be read: ${lines.at(-1) ?? `no answer in ${String(LIMIT)} s`}`);
+    throw new Error(`the object store cannot be read: ${lines.at(-1) ?? `no answer in ${LIMIT} s`}`);
   } finally {
     await outputOf(kubectlIn(kubectl, namespace, ["delete", "job", name, "--wait=false", "--ignore-not-found"]));
   }

@@ -43,7 +43,7 @@ export async function restoreTypesense(kubectl: Kubectl, { from, intoExisting }:
   if (restored === 0) console.log("Typesense runs again, with the data that it had.");
   else if (restored < nodes) {
     console.log(
-      `Only ${String(restored)} of ${String(nodes)} nodes have the backup, so Typesense stays stopped. ` +
+      `Only ${restored} of ${nodes} nodes have the backup, so Typesense stays stopped. ` +
         "Repeat the command, with --into-existing.",
     );
   }

@@ -41,7 +41,7 @@ export class RemainingWork {
 
   /** "5 of 19 builds": those that have not ended. */
   get builds(): string {
-    return `${String(this.#expected.size - this.#ended.size)} of ${String(this.#expected.size)} builds`;
+    return `${this.#expected.size - this.#ended.size} of ${this.#expected.size} builds`;
   }
 
   /** Records the end of a phase. Ignores phases that are not part of the expected work. */
@@ -62,6 +62,6 @@ export class RemainingWork {
     const [least, most] = [left / 60, (left * MOST_TIMES) / 60];
     // Steps of five minutes claim no more than is known.
     const step = least < 10 ? 1 : 5;
-    return `${String(Math.max(Math.floor(least / step) * step, 1))} to ${String(Math.max(Math.ceil(most / step) * step, 2))} minutes`;
+    return `${Math.max(Math.floor(least / step) * step, 1)} to ${Math.max(Math.ceil(most / step) * step, 2)} minutes`;
   }
 }

@@ -85,7 +85,7 @@ class Screen implements ScreenReporter {
         path: log,
         note: (text) => (phase.note = firstLine(text)),
         progress: (done, of, what) => {
-          phase.note = `${String(done)} of ${String(of)} ${what}`;
+          phase.note = `${done} of ${of} ${what}`;
           phase.done = of === 0 ? 1 : done / of;
         },
       });

@@ -1,8 +1,7 @@
 import { readFileSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
-import { clusterDomain, dnsServiceAddress, layout, podCidr, writeAtomically } from "../node/spec.ts";
-import type { NodeSpec } from "../node/spec.ts";
+import { clusterDomain, dnsServiceAddress, layout, podCidr, writeAtomically, type NodeSpec } from "../node/spec.ts";
 
 const files = {
   "authentication.yaml": "authentication.yaml",

@@ -3,8 +3,7 @@ import { closeSync, existsSync, openSync, readFileSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { layout, serviceCidr } from "./spec.ts";
-import type { NodeSpec } from "./spec.ts";
+import { layout, serviceCidr, type NodeSpec } from "./spec.ts";
 import { signal } from "./cleanup.ts";
 
 const POLL_MS = 50;

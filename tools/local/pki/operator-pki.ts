@@ -1,5 +1,4 @@
-import { isCurrent, selfSignedCertificate } from "./certificate.ts";
-import type { LeafRequest } from "./certificate.ts";
+import { isCurrent, selfSignedCertificate, type LeafRequest } from "./certificate.ts";
 import { loadOrCreate } from "./stored.ts";
 
 /**

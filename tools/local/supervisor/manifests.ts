@@ -4,8 +4,7 @@ import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
 import { fill } from "../config/render.ts";
-import { clusterDomain, dnsServiceAddress, layout, writeAtomically } from "../node/spec.ts";
-import type { NodeSpec } from "../node/spec.ts";
+import { clusterDomain, dnsServiceAddress, layout, writeAtomically, type NodeSpec } from "../node/spec.ts";
 import type { ObjectStoreCredentials } from "../operators.ts";
 
 const sources = path.dirname(import.meta.dirname);

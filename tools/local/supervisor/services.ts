@@ -1,6 +1,5 @@
 import path from "node:path";
-import { clusterDomain, layout, serviceCidr } from "../node/spec.ts";
-import type { NodeSpec } from "../node/spec.ts";
+import { clusterDomain, layout, serviceCidr, type NodeSpec } from "../node/spec.ts";
 import { acceptsConnections, hasQueueReader, respondsOk } from "./probes.ts";
 import type { ServiceDefinition } from "./service.ts";
 

@@ -1,13 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import path from "node:path";
-import { layout } from "../node/spec.ts";
-import type { NodeSpec } from "../node/spec.ts";
+import { layout, type NodeSpec } from "../node/spec.ts";
 import { applyManifests } from "./manifests.ts";
 import { stopPods } from "./pods.ts";
 import { Service } from "./service.ts";
 import { MANIFESTS, services } from "./services.ts";
-import { StatusFile } from "./status.ts";
-import type { NodeStatus } from "./status.ts";
+import { StatusFile, type NodeStatus } from "./status.ts";
 import { VolumeExpansion } from "./volume-expansion.ts";
 
 const RETRY_MS = 1000;

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { Api } from "../api.ts";
-import type { List } from "../api.ts";
+import { Api, type List } from "../api.ts";
 
 /** The fields of a PersistentVolumeClaim that are used here. */
 export interface Claim {

@@ -5,7 +5,7 @@ import { serve } from "./host.ts";
 
 const engineAddress = process.argv.slice(2).find((argument) => !argument.startsWith("-"));
 const port = await serve(engineAddress ?? "");
-process.stdout.write(`${String(port)}\n`);
+process.stdout.write(`${port}\n`);
 exitWithEngine();
 // Flush now: the engine kills its plugins, so an exit handler would not run.
 flushCompileCache();

@@ -1,8 +1,7 @@
 /** Starts policy packs in Node.js as plugins, and streams their output and exit code to the engine. */
 import type { ServerWritableStream } from "@grpc/grpc-js";
 import type * as proto from "@pulumi/pulumi/proto/language_pb.js";
-import { spawn } from "node:child_process";
-import type { ChildProcess } from "node:child_process";
+import { spawn, type ChildProcess } from "node:child_process";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { languageMessages as pb } from "./protocol.ts";

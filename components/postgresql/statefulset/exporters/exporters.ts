@@ -1,15 +1,12 @@
 import type * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import type { Address } from "../../../contract/address.ts";
-import { hostAndPort } from "../../../contract/address.ts";
+import { hostAndPort, type Address } from "../../../contract/address.ts";
 import { psql } from "../../../contract/psql.ts";
 import { checksum, readFiles } from "../../../kubernetes/config-files.ts";
-import { exporter } from "../../../kubernetes/exporter.ts";
-import type { ExporterSettings } from "../../../kubernetes/exporter.ts";
+import { exporter, type ExporterSettings } from "../../../kubernetes/exporter.ts";
 import { initJob } from "../../../kubernetes/init-job.ts";
 import { configMap } from "../../../kubernetes/objects.ts";
-import { configFiles } from "../../../kubernetes/pod.ts";
-import type { EnvironmentValue } from "../../../kubernetes/pod.ts";
+import { configFiles, type EnvironmentValue } from "../../../kubernetes/pod.ts";
 import type { RoleSecret } from "../../../passwords/role-secret.ts";
 import { metricsInit, pgbouncerExporter, postgresqlExporter } from "./endpoints.ts";
 

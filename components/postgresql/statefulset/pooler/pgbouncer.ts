@@ -1,8 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { NodePool, PgBouncerSettings } from "../../../settings/index.ts";
-import { connectionTo, credentialFor } from "../../../contract/connection.ts";
-import type { Connection } from "../../../contract/connection.ts";
+import { connectionTo, credentialFor, type Connection } from "../../../contract/connection.ts";
 import type { SharedVariables } from "../../../contract/stores.ts";
 import { checksum, readFiles } from "../../../kubernetes/config-files.ts";
 import { configMap, disruptionBudget, metadataOf } from "../../../kubernetes/objects.ts";

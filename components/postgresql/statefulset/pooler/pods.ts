@@ -1,9 +1,7 @@
-import { poolerConnections } from "../../../settings/index.ts";
-import type { NodePool, PgBouncerSettings } from "../../../settings/index.ts";
+import { poolerConnections, type NodePool, type PgBouncerSettings } from "../../../settings/index.ts";
 import { portName } from "../../../contract/endpoint.ts";
 import { fill } from "../../../kubernetes/config-files.ts";
-import { configFiles, inMemory, secretFiles } from "../../../kubernetes/pod.ts";
-import type { PodArgs } from "../../../kubernetes/pod.ts";
+import { configFiles, inMemory, secretFiles, type PodArgs } from "../../../kubernetes/pod.ts";
 import { database, roles, sessionDatabase } from "../../names.ts";
 import { primary } from "../endpoints.ts";
 import { primaryHost } from "../pods.ts";

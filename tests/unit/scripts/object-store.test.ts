@@ -45,6 +45,17 @@ describe("an old backup", () => {
   });
 });
 
+test("a backup that cannot be copied fails, does not count as whole, and deletes no old one", async () => {
+  await store.start();
+  await store.add(old, "former");
+  const before = await store.objects();
+  const variables = { BACKUP: store.path("absent"), RETENTION: "30", RESULT: store.path("result") };
+  const { code, output } = await store.script("upload.sh", variables);
+  expect(output).toContain("directory not found");
+  expect(code).not.toBe(0);
+  expect(await store.objects()).toEqual(before);
+});
+
 test("a backup leaves its name and those of all whole backups", async () => {
   await store.start();
   await store.add("20300101T030000Z", "another");

@@ -9,9 +9,12 @@ import {
   startMonitoring,
   withoutSeries,
 } from "../support/prometheus.ts";
+import { backUp } from "../support/production/backup-jobs.ts";
 import { settings } from "../support/settings.ts";
 
 beforeAll(async () => {
+  // A CronJob has the metric of its last success only after one.
+  await backUp({ namespace: "nx-broker", name: "nx-redis-backup" }, "monitored", "Complete");
   await startMonitoring();
 }, buildMinutes * 60_000);
 afterAll(async () => {

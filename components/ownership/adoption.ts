@@ -29,19 +29,7 @@ const clusterId = { object: kafka, path: ["data", "cluster-id"] };
 const otherUsers = { object: kafka, path: ["data", "other-users"] };
 
 /** Fields that the objects' resources ignore from then on. */
-const kept = [
-  clusterId,
-  otherUsers,
-  // The ID of the backups in the object store.
-  {
-    object: {
-      apiVersion: "batch/v1",
-      kind: "Job",
-      metadata: { name: "nx-postgresql-store-check", namespace: "nx-persistent" },
-    },
-    path: ["spec", "template", "metadata", "annotations", "checksum/owner"],
-  },
-] as const;
+const kept = [clusterId, otherUsers];
 
 /** Reads what a layer's servers use now. */
 export async function readFormer(api: ClusterApi, handMade?: HandMade): Promise<Former> {

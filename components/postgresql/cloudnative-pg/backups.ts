@@ -1,6 +1,6 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { RandomId } from "@pulumi/random";
+import type { ClusterApi } from "../../cluster/api.ts";
 import type { NodePool, ObjectStoreInUse, PostgresqlBackupSettings } from "../../settings/index.ts";
 import { commonLabels } from "../../contract/names.ts";
 import { checksum, readFiles } from "../../kubernetes/config-files.ts";
@@ -9,12 +9,14 @@ import { configMap, opaqueSecret } from "../../kubernetes/objects.ts";
 import { loginSecret, loginValues } from "../../object-store/login.ts";
 import { keyedDigest } from "../../passwords/digest.ts";
 import { apiVersion } from "./api.ts";
+import { backupOwner } from "./backup-owner.ts";
 import { barmanPlugin, limitAnnotations, objectStoreName, objectStoreSpec, sidecarAnnotation } from "./backup-store.ts";
 import type { PlannedCluster } from "./clusters.ts";
 import { namespace } from "./names.ts";
 import { checkJob, ownerAnnotation, storeCheckPod } from "./store-check.ts";
 
 export interface BackupsArgs {
+  readonly api: ClusterApi;
   readonly store: ObjectStoreInUse;
   readonly settings: PostgresqlBackupSettings;
   /** The clusters that the settings declare. */
@@ -45,8 +47,6 @@ export class Backups extends pulumi.ComponentResource {
     const { store, settings, clusters, image, pool, key, protect } = args;
     const own = { parent: this };
     this.#settings = settings;
-    // Marks the directory in the store as this data layer's. It changes only if the stack is destroyed, with its data.
-    const owner = new RandomId(`${name}-owner`, { byteLength: 8 }, own);
     const login = this.#login(store, key);
     const files = readFiles(import.meta.dirname, [checkJob.script]);
     const scripts = configMap(checkJob.name, { namespace }, files, own);
@@ -56,7 +56,7 @@ export class Backups extends pulumi.ComponentResource {
       clusters: settings.enabled ? clusters.map((each) => each.name) : [],
       image,
       pool,
-      owner: owner.hex,
+      owner: backupOwner(`${name}-owner`, args.api, own),
       secret: login.checked,
       checksums: { files: checksum(files), ...(login.checksum && { login: login.checksum }) },
     });

@@ -110,6 +110,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
         "nx-postgresql-backups",
         {
           ...args.backups,
+          api: args.api,
           settings: settings.backup,
           clusters: planned,
           pool: pools.default,

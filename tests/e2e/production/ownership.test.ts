@@ -86,6 +86,17 @@ test("it may take the layer over: nothing restarts, passwords stay, and the form
   expect(await identities()).toBe(before);
 });
 
+test("its backups stay its own when the check of the object store is made again", async () => {
+  const job = ["job", "nx-postgresql-store-check", "--namespace", "nx-persistent"];
+  const owner = () =>
+    kubectl(["get", ...job, "--output=jsonpath={.spec.template.metadata.annotations.checksum/owner}"]);
+  const before = await owner();
+  expect(before).toMatch(/^[0-9a-f]{16}$/);
+  await kubectl(["delete", ...job]);
+  await pulumi("up", "--yes", "--skip-preview", "--refresh");
+  expect(await owner()).toBe(before);
+});
+
 test("only one state has a part in each object, so that it can remove what it has declared", async () => {
   const managers = await kubectl([
     ...[

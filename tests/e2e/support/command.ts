@@ -48,5 +48,7 @@ export async function succeed(command: string, args: readonly string[], options:
 /** Describes a failed command, with the end of its output. */
 export function failure(what: string, { code, stdout, stderr }: Result): string {
   const last = (text: string): string => (text.length <= 6000 ? text : `...${text.slice(-6000)}`);
-  return `${what}: exit code ${code}\n${last(stdout)}\n${last(stderr)}`;
+  // Pulumi prints a stack's outputs after the error, and they are longer than what is shown.
+  const told = stdout.replace(/^Outputs:$.*?^(?=Resources:)/ms, "");
+  return `${what}: exit code ${code}\n${last(told)}\n${last(stderr)}`;
 }

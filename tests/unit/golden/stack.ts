@@ -70,7 +70,9 @@ export function describeStack(stack: string): void {
       const passwords = resources.filter(({ type }) => type.endsWith(":RandomPassword")).map(({ name }) => name);
       expect(passwords.length).toBeGreaterThan(6);
       expect(passwords.map(former.password)).toEqual(passwords.map((name) => `generated-${name}`));
-      const ids = resources.filter(({ type, name }) => /:Random(Id|Uuid)$/.test(type) && name !== "data-layer");
+      // The state's own ID, and that of the backups, which `backupOwner` reads in every update.
+      const others = ["data-layer", "nx-postgresql-backups-owner"];
+      const ids = resources.filter(({ type, name }) => /:Random(Id|Uuid)$/.test(type) && !others.includes(name));
       expect(former.fields).toHaveLength(ids.length);
     });
 

@@ -98,7 +98,7 @@ export class DataLayer extends pulumi.ComponentResource {
     const afterNetwork = { ...own, dependsOn: [namespaces, network, ...accounts] };
     const operators = new Operators("operators", { manifests: args.manifests, settings, image, api }, afterNetwork);
 
-    const volumeClaims = new VolumeClaims({ api, storageClass, protect });
+    const volumeClaims = new VolumeClaims({ storageClass, protect });
     const monitoring = monitoringInUse(settings.monitoring);
     const exporters = monitoring && { ...monitoring, pool: pools.default };
     const exporter = (reference: string) => exporters && { exporter: { settings: exporters, image: image(reference) } };

@@ -1,12 +1,9 @@
 import * as k8s from "@pulumi/kubernetes";
-import * as pulumi from "@pulumi/pulumi";
-import type { ClusterApi, ObjectReference } from "../cluster/api.ts";
+import type * as pulumi from "@pulumi/pulumi";
 import { commonLabels, type Namespace } from "../contract/names.ts";
-import { releaseFields } from "./release-fields.ts";
-import { keepsSize, settingOfClaim, sizeOf } from "./volume-sizes.ts";
+import { keepsSize, settingOfClaim } from "./volume-sizes.ts";
 
 export interface VolumeClaimsArgs {
-  readonly api: ClusterApi;
   readonly storageClass: string;
   /** Refuse to delete the volumes. */
   readonly protect: boolean;
@@ -19,15 +16,12 @@ export interface VolumeClaimsArgs {
 export class VolumeClaims {
   readonly #args: VolumeClaimsArgs;
   readonly #guard = keepsSize("refuse-shrinking", settingOfClaim);
-  /** The size of a lost claim belongs to the controller that made it again: plain Pulumi could never raise it. */
-  readonly #release = new pulumi.ResourceHook("release-size", async ({ oldInputs = {}, newInputs = {} }) => {
-    if (sizeOf(oldInputs) !== sizeOf(newInputs)) await releaseFields(this.#args.api, newInputs as ObjectReference);
-  });
   /** Also in the template: a lost claim that the StatefulSet's controller creates again is as the stack declares it. */
   readonly #metadata = {
     labels: commonLabels,
     // With WaitForFirstConsumer, Pulumi would wait on every update for the claim to become Pending, and fail.
-    annotations: { "pulumi.com/skipAwait": "true" },
+    // The controller manages the size of a claim that it has made: without force, plain Pulumi could never raise it.
+    annotations: { "pulumi.com/skipAwait": "true", "pulumi.com/patchForce": "true" },
   };
 
   constructor(args: VolumeClaimsArgs) {
@@ -55,7 +49,7 @@ export class VolumeClaims {
         retainOnDelete: true,
         // Immutable. A claim keeps its class; one that is made again gets the new one from the StatefulSet.
         ignoreChanges: ["spec.storageClassName"],
-        hooks: { beforeUpdate: [this.#guard, this.#release] },
+        hooks: { beforeUpdate: [this.#guard] },
       },
     );
   }

@@ -166,6 +166,7 @@ PersistentVolumeClaim nx-broker/data-nx-kafka-0 (not in production):
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -184,6 +185,7 @@ PersistentVolumeClaim nx-broker/data-nx-kafka-1 (not in production):
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -202,6 +204,7 @@ PersistentVolumeClaim nx-broker/data-nx-kafka-2 (not in production):
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -560,6 +563,7 @@ StatefulSet nx-broker/nx-kafka (not in production):
     volumeClaimTemplates:
       - metadata:
           annotations:
+            pulumi.com/patchForce: "true"
             pulumi.com/skipAwait: "true"
           labels:
             app.kubernetes.io/managed-by: pulumi

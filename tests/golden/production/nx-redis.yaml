@@ -360,6 +360,7 @@ PersistentVolumeClaim nx-broker/data-nx-redis-3 (not in staging):
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -378,6 +379,7 @@ PersistentVolumeClaim nx-broker/data-nx-redis-4 (not in staging):
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -396,6 +398,7 @@ PersistentVolumeClaim nx-broker/data-nx-redis-5 (not in staging):
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -414,6 +417,7 @@ PersistentVolumeClaim nx-broker/data-nx-redis-6 (not in staging):
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -432,6 +436,7 @@ PersistentVolumeClaim nx-broker/data-nx-redis-7 (not in staging):
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -450,6 +455,7 @@ PersistentVolumeClaim nx-broker/data-nx-redis-8 (not in staging):
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi

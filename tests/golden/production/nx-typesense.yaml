@@ -562,6 +562,7 @@ PersistentVolumeClaim nx-search/data-nx-typesense-1 (not in staging):
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -580,6 +581,7 @@ PersistentVolumeClaim nx-search/data-nx-typesense-2 (not in staging):
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi

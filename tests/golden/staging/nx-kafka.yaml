@@ -161,6 +161,7 @@ PersistentVolumeClaim nx-broker/data-nx-kafka-0:
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -179,6 +180,7 @@ PersistentVolumeClaim nx-broker/data-nx-kafka-1:
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -197,6 +199,7 @@ PersistentVolumeClaim nx-broker/data-nx-kafka-2:
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -585,6 +588,7 @@ StatefulSet nx-broker/nx-kafka:
     volumeClaimTemplates:
       - metadata:
           annotations:
+            pulumi.com/patchForce: "true"
             pulumi.com/skipAwait: "true"
           labels:
             app.kubernetes.io/managed-by: pulumi

@@ -292,6 +292,7 @@ PersistentVolumeClaim nx-persistent/data-nx-postgresql-primary-0:
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -310,6 +311,7 @@ PersistentVolumeClaim nx-persistent/data-nx-postgresql-replica-0:
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -833,6 +835,7 @@ StatefulSet nx-persistent/nx-postgresql-primary:
     volumeClaimTemplates:
       - metadata:
           annotations:
+            pulumi.com/patchForce: "true"
             pulumi.com/skipAwait: "true"
           labels:
             app.kubernetes.io/managed-by: pulumi
@@ -1169,6 +1172,7 @@ StatefulSet nx-persistent/nx-postgresql-replica:
     volumeClaimTemplates:
       - metadata:
           annotations:
+            pulumi.com/patchForce: "true"
             pulumi.com/skipAwait: "true"
           labels:
             app.kubernetes.io/managed-by: pulumi

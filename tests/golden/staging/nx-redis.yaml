@@ -114,6 +114,7 @@ PersistentVolumeClaim nx-broker/data-nx-redis-0:
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -132,6 +133,7 @@ PersistentVolumeClaim nx-broker/data-nx-redis-1:
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -150,6 +152,7 @@ PersistentVolumeClaim nx-broker/data-nx-redis-2:
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -452,6 +455,7 @@ StatefulSet nx-broker/nx-redis:
     volumeClaimTemplates:
       - metadata:
           annotations:
+            pulumi.com/patchForce: "true"
             pulumi.com/skipAwait: "true"
           labels:
             app.kubernetes.io/managed-by: pulumi

@@ -3,6 +3,7 @@ PersistentVolumeClaim nx-search/data-nx-typesense-0:
   kind: PersistentVolumeClaim
   metadata:
     annotations:
+      pulumi.com/patchForce: "true"
       pulumi.com/skipAwait: "true"
     labels:
       app.kubernetes.io/managed-by: pulumi
@@ -194,6 +195,7 @@ StatefulSet nx-search/nx-typesense:
     volumeClaimTemplates:
       - metadata:
           annotations:
+            pulumi.com/patchForce: "true"
             pulumi.com/skipAwait: "true"
           labels:
             app.kubernetes.io/managed-by: pulumi

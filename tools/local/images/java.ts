@@ -1,3 +1,5 @@
+import { PATH } from "./image.ts";
+
 /** Debian's Java 21, the version of the upstream images, without files that servers do not need; no shell. */
 export const JAVA = {
   suite: "trixie",
@@ -17,7 +19,7 @@ const HOME = "/opt/java/openjdk";
 export const javaEnvironment = {
   JAVA_HOME: HOME,
   LANG: "C.UTF-8",
-  PATH: `${HOME}/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`,
+  PATH: `${HOME}/bin:${PATH}`,
 };
 
 export const javaLinks = { [HOME]: "/usr/lib/jvm/default-java" };

@@ -141,7 +141,11 @@ test("its passwords can be changed from then on", async () => {
   });
 });
 
-test("npm run status reports what somebody has changed, with a command that repairs it", async () => {
+test("npm run status reports what somebody has changed or deleted, with a command that repairs it", async () => {
+  // It has the ID of Kafka's cluster and the users that were taken over.
+  const files = { namespace: "nx-broker", name: "nx-kafka" };
+  const { data } = await get<Values>("configmap", files);
+  await kubectl(["delete", "configmap", files.name, "--namespace", files.namespace]);
   const service = ["service", "nx-pgbouncer", "--namespace", "nx-persistent"];
   await kubectl(["patch", ...service, "--patch", '{"spec":{"selector":{"app.kubernetes.io/name":"nobody"}}}']);
   const { code, stdout } = await user.try("npm run status");
@@ -151,6 +155,7 @@ test("npm run status reports what somebody has changed, with a command that repa
   });
   const repair = /^Objects differ from the stack. Repair them with: (.*pulumi up .*)$/m.exec(stdout)?.[1] ?? "";
   await user.type(`${repair} --skip-preview`, "npm run status");
+  expect((await get<Values>("configmap", files)).data).toEqual(data);
 });
 
 test("the way back puts the hand-made servers on the same volumes", async () => {

@@ -77,16 +77,17 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     const files = readFiles(import.meta.dirname, brokerFiles);
     const ofBrokers = { ...files, "server.properties": commonProperties(files["server.properties"], settings) };
     const others = readFiles(import.meta.dirname, otherFiles);
-    // Every volume is marked with it when it is formatted.
-    const { result } = new random.RandomUuid(`${name}-cluster-id`, {}, { ...own, ignoreChanges: ["keepers"] });
-    // A layer that was taken over keeps its own, and its users.
-    const kept = { ...own, ignoreChanges: ['data["cluster-id"]', 'data["other-users"]'] };
-    const config = configMap(
-      kafka.name,
-      kafka,
-      { ...ofBrokers, ...others, "cluster-id": result.apply(kafkaUuid) },
-      kept,
-    );
+    // Every volume is marked with it when it is formatted. The keepers have the ID and the users of a layer that was taken over.
+    const id = new random.RandomUuid(`${name}-cluster-id`, {}, { ...own, ignoreChanges: ["keepers"] });
+    const clusterId = pulumi
+      .all([id.keepers, id.result])
+      .apply(([kept, made]) => kept?.["cluster-id"] ?? kafkaUuid(made));
+    // A key without a value is left out.
+    const otherUsers = id.keepers.apply((kept) => kept?.["other-users"]) as pulumi.Output<string>;
+    const data = { ...ofBrokers, ...others, "cluster-id": clusterId, "other-users": otherUsers };
+    // A state that took a layer over with version 0.2.0 has them only here.
+    const unchanging = { ...own, ignoreChanges: ['data["cluster-id"]', 'data["other-users"]'] };
+    const config = configMap(kafka.name, kafka, data, unchanging);
     const jaasFiles = readFiles(import.meta.dirname, [jaas.file]);
     const jaasSecret = opaqueSecret(jaas.secret, kafka, jaasFiles, own);
 

@@ -73,7 +73,9 @@ export function describeStack(stack: string): void {
       // The state's own ID, and that of the backups, which `backupOwner` reads in every update.
       const others = ["data-layer", "nx-postgresql-backups-owner"];
       const ids = resources.filter(({ type, name }) => /:Random(Id|Uuid)$/.test(type) && !others.includes(name));
-      expect(former.fields).toHaveLength(ids.length);
+      expect(ids.map(({ name }) => name)).toEqual(
+        former.kafka["cluster-id"] === undefined ? [] : ["nx-kafka-cluster-id"],
+      );
     });
 
     test("gives every Kubernetes object a fixed name", () => {

@@ -37,3 +37,9 @@ test("a failover is reported with the command for a former primary that hangs", 
     expect.stringMatching(/: kubectl delete pod --namespace nx-persistent --grace-period=1 nx-postgresql-1$/),
   ]);
 });
+
+test("after the promotion, nobody is told to delete the new primary", () => {
+  const { status, ...rest } = cluster("Failing over");
+  const promoted = { ...rest, status: { ...status, targetPrimary: status.currentPrimary } };
+  expect(operatorReports([promoted], [plugin(true)], "kubectl")).toEqual(["Cluster nx-postgresql: Failing over"]);
+});

@@ -5,7 +5,12 @@ import { barmanPlugin } from "../../../components/postgresql/cloudnative-pg/back
 export interface PostgresqlCluster {
   readonly metadata: { readonly name: string; readonly namespace: string };
   readonly spec: { readonly plugins?: readonly { readonly name: string }[] };
-  readonly status?: { readonly phase?: string; readonly phaseReason?: string; readonly currentPrimary?: string };
+  readonly status?: {
+    readonly phase?: string;
+    readonly phaseReason?: string;
+    readonly currentPrimary?: string;
+    readonly targetPrimary?: string;
+  };
 }
 
 /** The pods behind a Service, whose labels it has. */
@@ -40,10 +45,11 @@ function withoutPlugin(
 }
 
 function activity({ metadata, status = {} }: PostgresqlCluster, kubectl: string): readonly string[] {
-  const { phase = "", phaseReason = "", currentPrimary = "" } = status;
+  const { phase = "", phaseReason = "", currentPrimary = "", targetPrimary } = status;
   if (["", "Cluster in healthy state"].includes(phase)) return [];
   const report = `Cluster ${metadata.name}: ${phase}${phaseReason === "" ? "" : ` (${phaseReason})`}`;
-  if (phase !== "Failing over") return [report];
+  // The phase lasts while the former primary is cut off: after the promotion, the current primary is the new one.
+  if (phase !== "Failing over" || currentPrimary === targetPrimary) return [report];
   // PostgreSQL that answers no signal keeps the operator's process in its pod alive, and with it the primary's lease.
   return [
     `${report}. The watchdog deletes the pod of a primary that hangs. If nothing happens for two minutes, delete it yourself: ` +

@@ -26,6 +26,8 @@ interface ContainerStatus {
 
 interface Termination {
   readonly exitCode: number;
+  readonly reason?: string;
+  readonly finishedAt?: string;
   /** The end of the container's log, because of `terminationMessagePolicy: FallbackToLogsOnError`. */
   readonly message?: string;
 }

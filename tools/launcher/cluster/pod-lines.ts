@@ -1,6 +1,7 @@
 /** What `npm run status` says about pods. */
 import { containerProblems, exitReasons, problemLine, type PodStatus } from "./container-problems.ts";
 import { type FailedProbe, latestProbeFailures } from "./failed-probes.ts";
+import { killedForMemory } from "./memory.ts";
 
 export interface Pod extends PodStatus {
   readonly metadata: PodStatus["metadata"] & {
@@ -21,13 +22,10 @@ export function podLines(pods: readonly Pod[], events: readonly FailedProbe[], k
   return pods.flatMap((pod) => {
     const { namespace, name, uid } = pod.metadata;
     const line = `pod      ${readiness(pod, keptJobs).padEnd(10)} ${namespace}/${name}`;
-    if (isFine(pod, keptJobs)) return [line];
-    const problems = [
-      ...latestProbeFailures(uid, events),
-      ...containerProblems([pod]).map(problemLine),
-      ...exitReasons(pod),
-    ];
-    return [line, ...problems.map((problem) => `         ${problem}`)];
+    const problems = isFine(pod, keptJobs)
+      ? []
+      : [...latestProbeFailures(uid, events), ...containerProblems([pod]).map(problemLine), ...exitReasons(pod)];
+    return [line, ...[...killedForMemory(pod), ...problems].map((problem) => `         ${problem}`)];
   });
 }
 

@@ -1,9 +1,10 @@
 import { BlockList, isIPv4 } from "node:net";
+import type { V1NetworkPolicy } from "@kubernetes/client-node";
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import { apiServerDefaults as defaults } from "../settings/cluster.ts";
 import { kindOf, type PlannedResource } from "../capacity/workload.ts";
-import { error, warning, type Finding } from "../cluster/finding.ts";
+import { error, refused, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { usesCloudNativePg, usesStrimzi } from "../operators/installed.ts";
 import { mayExist } from "./live.ts";
@@ -17,11 +18,11 @@ type ApiServer = Settings["cluster"]["apiServer"];
 
 const same = (a: readonly unknown[], b: readonly unknown[]) => JSON.stringify(a) === JSON.stringify(b);
 
-/** What of the API server is outside of the settings: its addresses and ports behind the Service `kubernetes`. */
-async function outside(cluster: ClusterApi, settings: Settings): Promise<ApiServer> {
-  // Only operators and their pods reach the API server.
-  if (!usesCloudNativePg(settings) && !usesStrimzi(settings)) return { cidrs: [], ports: [] };
-  const { cidrs, ports } = settings.cluster.apiServer;
+/** Only operators and their pods reach the API server. */
+const hasOperators = (settings: Settings) => usesCloudNativePg(settings) || usesStrimzi(settings);
+
+/** What of the API server is outside of these: its addresses and ports behind the Service `kubernetes`. */
+async function outside(cluster: ClusterApi, { cidrs, ports }: ApiServer): Promise<ApiServer> {
   const path = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes";
   const { object: slice } = await cluster.lookUp<EndpointSlice>(path);
   const allowed = new BlockList();
@@ -35,13 +36,24 @@ async function outside(cluster: ClusterApi, settings: Settings): Promise<ApiServ
 
 /** The settings with the API server's own addresses and ports, where the settings have only the defaults. */
 export async function withApiServer(cluster: ClusterApi, settings: Settings): Promise<Settings> {
+  if (!hasOperators(settings)) return settings;
   const { cidrs, ports } = settings.cluster.apiServer;
-  const more = await outside(cluster, settings);
+  const more = await outside(cluster, settings.cluster.apiServer);
   const apiServer = {
     cidrs: same(cidrs, defaults.cidrs) ? [...cidrs, ...more.cidrs] : cidrs,
     ports: same(ports, defaults.ports) ? [...ports, ...more.ports] : ports,
   };
   return { ...settings, cluster: { ...settings.cluster, apiServer } };
+}
+
+/** What the network policies of a running layer let through; undefined if there are none, or nobody knows. */
+async function inForce(cluster: ClusterApi, settings: Settings): Promise<ApiServer | undefined> {
+  const [namespace, store] = usesCloudNativePg(settings) ? ["nx-persistent", "postgresql"] : ["nx-broker", "kafka"];
+  const path = `/apis/networking.k8s.io/v1/namespaces/${namespace}/networkpolicies/allow-${store}-to-api-server`;
+  const rule = (await cluster.lookUp<V1NetworkPolicy>(path)).object?.spec?.egress?.[0];
+  if (rule === undefined) return undefined;
+  const cidrs = (rule.to ?? []).flatMap(({ ipBlock }) => ipBlock?.cidr ?? []).filter((cidr) => !cidr.includes(":"));
+  return { cidrs, ports: (rule.ports ?? []).map(({ port }) => Number(port)) };
 }
 
 /** Whether the network policies let the operators' pods reach the API server. */
@@ -50,19 +62,27 @@ export async function checkApiServer(
   settings: Settings,
   planned: readonly PlannedResource[],
 ): Promise<readonly Finding[]> {
-  const { cidrs, ports } = await outside(cluster, settings);
+  if (!hasOperators(settings)) return [];
+  const { cidrs, ports } = await outside(cluster, settings.cluster.apiServer);
   const missing = [
-    ...cidrs.map((cidr) => ({ key: "cidrs", value: cidr, index: settings.cluster.apiServer.cidrs.length })),
-    ...ports.map((port) => ({ key: "ports", value: String(port), index: settings.cluster.apiServer.ports.length })),
+    ...cidrs.map((cidr) => ({ key: "cidrs" as const, value: cidr, index: settings.cluster.apiServer.cidrs.length })),
+    ...ports.map((port) => ({
+      key: "ports" as const,
+      value: String(port),
+      index: settings.cluster.apiServer.ports.length,
+    })),
   ];
   if (missing.length === 0) return [];
   const made = planned.filter((resource) => kindOf(resource) === "Cluster" || kindOf(resource) === "Kafka");
   // Where it runs all the same, the cluster's network lets these pods through.
   const runs = (await Promise.all(made.map((resource) => mayExist(cluster, resource)))).includes(true);
+  const allowed = await inForce(cluster, settings);
+  const closed = allowed && (await outside(cluster, allowed));
   return missing.map(({ key, value, index }) => {
     const text =
       `cluster.apiServer.${key}: the API server is at ${value}, which the network policies of PostgreSQL's and Kafka's operators ` +
       `would close. Add it: ${setCommand(["cluster", "apiServer", key, index], value)}`;
+    if (closed && !closed[key].map(String).includes(value)) return refused(text);
     return runs ? warning(text) : error(text);
   });
 }

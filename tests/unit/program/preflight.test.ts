@@ -1,68 +1,7 @@
 import { describe, expect, test } from "@jest/globals";
-import type { PlannedResource } from "../../../components/capacity/workload.ts";
-import { withApiServer } from "../../../components/preflight/api-server.ts";
 import { majorOf } from "../../../components/preflight/postgresql-version.ts";
-import { findingsIn } from "../../../components/preflight/preflight.ts";
-import { settingsSchema } from "../../../components/settings/schema.ts";
-import { clusterWith } from "./cluster.ts";
 import type { TestObject } from "./cluster.ts";
-
-const settingsWith = (given: object = {}) => settingsSchema.parse({ cluster: { context: "any" }, ...given });
-
-const named = (apiVersion: string, kind: string, place: string, fields: object = {}): TestObject => {
-  const [name = "", namespace] = place.split("/").reverse();
-  return { apiVersion, kind, metadata: { name, ...(namespace !== undefined && { namespace }) }, ...fields };
-};
-
-/** The object as the program plans it. */
-const planned = ({ apiVersion, kind, ...inputs }: TestObject): PlannedResource => ({
-  type: `kubernetes:${apiVersion.includes("/") ? apiVersion : `core/${apiVersion}`}:${kind}`,
-  inputs,
-});
-
-const storageClass = (name: string, fields: object = {}) => named("storage.k8s.io/v1", "StorageClass", name, fields);
-
-const node = (name: string, labels: object, taints: readonly object[] = []): TestObject =>
-  ({ apiVersion: "v1", kind: "Node", metadata: { name, labels }, spec: { taints } }) as TestObject;
-
-const storage = (size: string, name: string) => ({
-  storageClassName: name,
-  resources: { requests: { storage: size } },
-});
-
-const statefulSet = (className: string, resources = { requests: { cpu: "50m", memory: "64Mi" } }): TestObject =>
-  named("apps/v1", "StatefulSet", "nx-broker/nx-redis", {
-    spec: {
-      replicas: 3,
-      template: { spec: { containers: [{ name: "redis", resources }] } },
-      volumeClaimTemplates: [{ spec: storage("5Gi", className) }],
-    },
-  });
-
-const claim = (size: string, className: string) =>
-  named("v1", "PersistentVolumeClaim", "nx-broker/data-nx-redis-0", { spec: storage(size, className) });
-
-interface Case {
-  readonly has?: readonly TestObject[];
-  readonly plans?: readonly TestObject[];
-  readonly settings?: object;
-  readonly forbidden?: RegExp;
-}
-
-/** "LEVEL: TEXT" of what is found, without the warnings about nodes of a cluster that has none. */
-async function findings({ has = [], plans = [], settings, forbidden }: Case): Promise<readonly string[]> {
-  const nodes = has.some(({ kind }) => kind === "Node")
-    ? []
-    : [node("one", { "node.kubernetes.io/pool": "stateful" }), node("two", { "node.kubernetes.io/pool": "default" })];
-  const cluster = clusterWith([...has, ...nodes], forbidden);
-  const found = await findingsIn(cluster, settingsWith(settings), plans.map(planned));
-  return found.map(({ level, text }) => `${level}: ${text}`);
-}
-
-const matching = (...patterns: readonly RegExp[]) =>
-  patterns.map((pattern) => expect.stringMatching(pattern) as unknown);
-
-const ours = "csi-sc-vnpaycloud";
+import { claim, findings, matching, named, node, ours, statefulSet, storageClass } from "./preflight.ts";
 
 describe("the StorageClass", () => {
   const isDefault = { "storageclass.kubernetes.io/is-default-class": "true" };
@@ -153,35 +92,6 @@ describe("nodes", () => {
   });
 });
 
-describe("the API server's address", () => {
-  const slice = named("discovery.k8s.io/v1", "EndpointSlice", "default/kubernetes", {
-    endpoints: [{ addresses: ["203.0.113.7"] }],
-    ports: [{ port: 8443 }],
-  });
-  const onOperator = { postgresql: { implementation: "cloudnative-pg", backup: { enabled: false } } };
-  const restricted = { ...onOperator, cluster: { context: "any", apiServer: { cidrs: ["10.0.0.0/8"], ports: [443] } } };
-
-  test("is added where the settings have the defaults, and only if operators need it", async () => {
-    const cluster = clusterWith([slice]);
-    const { cidrs, ports } = (await withApiServer(cluster, settingsWith(onOperator))).cluster.apiServer;
-    expect([cidrs.at(-1), ports]).toEqual(["203.0.113.7/32", [443, 6443, 8443]]);
-    expect(await withApiServer(cluster, settingsWith())).toEqual(settingsWith());
-    expect(await withApiServer(cluster, settingsWith(restricted))).toEqual(settingsWith(restricted));
-  });
-
-  test("outside of the settings ends an update, unless the operators' pods reach it all the same", async () => {
-    const database = named("postgresql.cnpg.io/v1", "Cluster", "nx-persistent/pg", {
-      spec: { instances: 1, storage: { size: "1Gi" }, resources: {}, affinity: {} },
-    });
-    const address =
-      /cluster\.apiServer\.cidrs: the API server is at 203\.0\.113\.7\/32.*cidrs\[1\]' 203\.0\.113\.7\/32`$/;
-    const ofAddress = async (has: readonly TestObject[]) =>
-      (await findings({ has, settings: restricted, plans: [database] })).filter((text) => address.test(text));
-    expect(await ofAddress([slice])).toEqual(matching(/^error: /));
-    expect(await ofAddress([slice, database])).toEqual(matching(/^warning: /));
-  });
-});
-
 describe("a Secret that the settings name", () => {
   const settings = { objectStore: { bucket: "backups", credentials: { secret: "login" } } };
   const secret = (namespace: string, ...keys: readonly string[]) =>
@@ -208,35 +118,6 @@ describe("a Secret that the settings name", () => {
     });
     const found = await findings({ settings, has: [job, secret("nx-search", ...keys)], plans: [job] });
     expect(found).toEqual(matching(/^warning: /));
-  });
-});
-
-describe("limits of a namespace", () => {
-  const range = named("v1", "LimitRange", "nx-broker/small", {
-    spec: { limits: [{ type: "Container", min: { memory: "256Mi" }, max: { memory: "2Gi" } }] },
-  });
-  const quota = (hard: object, used: object = {}) =>
-    named("v1", "ResourceQuota", "nx-broker/team", { spec: { hard }, status: { used } });
-  const has = [storageClass(ours)];
-  const plans = [statefulSet(ours)];
-
-  test("that refuse a pod are told with the pods' owner and the amounts; running pods go on", async () => {
-    const text =
-      /LimitRange nx-broker\/small refuses StatefulSet nx-redis: a request for memory of 64Mi is below its minimum of 256Mi/;
-    expect(await findings({ has: [...has, range], plans })).toEqual(matching(new RegExp(`^error: ${text.source}`)));
-    expect(await findings({ has: [...has, range, ...plans], plans })).toEqual(matching(/^warning: LimitRange/));
-    const fitting = [statefulSet(ours, { requests: { cpu: "1", memory: "512Mi" } })];
-    expect(await findings({ has: [...has, range], plans: fitting })).toEqual([]);
-  });
-
-  test("that are lower than what all pods need are told, with what others use", async () => {
-    expect(await findings({ has: [...has, quota({ "requests.cpu": "100m", pods: "10" })], plans })).toEqual(
-      matching(/^error: ResourceQuota nx-broker\/team allows 100m of requests\.cpu, and .* need 150m\. Raise it/),
-    );
-    expect(await findings({ has: [...has, quota({ pods: "10" }, { pods: "8" })], plans })).toEqual(
-      matching(/^error: .*need 3 beside the 8 in use/),
-    );
-    expect(await findings({ has: [...has, quota({ pods: "10" }, { pods: "7" })], plans })).toEqual([]);
   });
 });
 

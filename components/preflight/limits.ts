@@ -1,8 +1,8 @@
 /** LimitRanges and ResourceQuotas that refuse pods: Kubernetes tells only the controllers that make them. */
 import type { Settings } from "../settings/index.ts";
-import { amountOf, bytes, cores } from "../capacity/amounts.ts";
+import { amountOf, bytes, cores, type Amounts } from "../capacity/amounts.ts";
 import { added, sumOf } from "../capacity/sums.ts";
-import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
+import { kindOf, metadataOf, type PlannedResource, type Workload } from "../capacity/workload.ts";
 import { workloadsOf } from "../capacity/workloads.ts";
 import { error, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
@@ -63,6 +63,22 @@ function resourcesIn(value: unknown): readonly Resources[] {
   );
 }
 
+/** The resources in an object that a limit is about. */
+function limitedBy(
+  { type }: Limit,
+  resource: PlannedResource,
+  planned: readonly PlannedResource[],
+): readonly Resources[] {
+  if (type === "Pod") {
+    const written = ({ cpu, memory }: Amounts) => ({ cpu: shown("cpu", cpu), memory: shown("memory", memory) });
+    // An ObjectStore has the resources of PostgreSQL's sidecar.
+    const alone = planned.filter((each) => each === resource || !podMakers.has(each.type));
+    return workloadsOf(alone).map(({ pod }) => ({ requests: written(pod.requests), limits: written(pod.limits) }));
+  }
+  const own = kindOf(resource) === "PersistentVolumeClaim" ? "PersistentVolumeClaim" : "Container";
+  return type === own ? resourcesIn(resource.inputs) : [];
+}
+
 /** What Kubernetes' LimitRanger says, in its terms. */
 function violation({ min = {}, max = {} }: Limit, { requests = {}, limits = {} }: Resources): string | undefined {
   const [low] = Object.entries(min).filter(([name, value = 0]) => {
@@ -87,10 +103,8 @@ async function beyondRanges(
 ): Promise<readonly Finding[]> {
   const findings = ranges.flatMap(({ metadata, spec }) =>
     planned.map(async (resource) => {
-      const type = kindOf(resource) === "PersistentVolumeClaim" ? "PersistentVolumeClaim" : "Container";
       const problem = spec.limits
-        .filter((limit) => limit.type === type)
-        .flatMap((limit) => resourcesIn(resource.inputs).map((resources) => violation(limit, resources)))
+        .flatMap((limit) => limitedBy(limit, resource, planned).map((resources) => violation(limit, resources)))
         .find((text) => text !== undefined);
       if (problem === undefined) return [];
       const { namespace, name } = metadataOf(resource);
@@ -103,10 +117,12 @@ async function beyondRanges(
   return (await Promise.all(findings)).flat();
 }
 
-/** What the pods and volumes of a namespace need of what a quota counts. */
-function needed(planned: readonly PlannedResource[]): Quantities {
-  const workloads = workloadsOf(planned);
-  const running = added(workloads.filter(({ ends }) => !ends).map(sumOf));
+/**
+ * What the pods and volumes of a namespace need of what a quota counts.
+ * @param podsOf how many pods of a workload count
+ */
+function needed(planned: readonly PlannedResource[], podsOf: (workload: Workload) => number): Quantities {
+  const running = added(workloadsOf(planned).map((workload) => sumOf({ ...workload, pods: podsOf(workload) })));
   const claims = planned.filter((resource) => kindOf(resource) === "PersistentVolumeClaim").length;
   const { requests, limits } = running;
   return {
@@ -124,8 +140,11 @@ function needed(planned: readonly PlannedResource[]): Quantities {
   };
 }
 
-const shown = (name: string, amount: number) =>
-  /memory|storage/.test(name) ? bytes(amount) : /cpu/.test(name) ? cores(amount) : String(amount);
+/** Never less than the amount: people copy it into the quota. */
+function shown(name: string, amount: number): string {
+  if (!/memory|storage/.test(name)) return /cpu/.test(name) ? cores(amount) : String(amount);
+  return amount % 2 ** 30 === 0 ? bytes(amount) : `${Math.ceil(amount / 2 ** 20)}Mi`;
+}
 
 async function beyondQuotas(
   cluster: ClusterApi,
@@ -137,7 +156,8 @@ async function beyondQuotas(
   if (general.length === 0) return [];
   const makers = planned.filter(({ type }) => podMakers.has(type));
   const runs = (await Promise.all(makers.map((maker) => mayExist(cluster, maker)))).includes(true);
-  const needs = needed(planned);
+  const always = needed(planned, ({ pods, ends }) => (ends ? 0 : pods));
+  const needs = needed(planned, ({ pods, surge }) => pods + surge);
   const { namespace } = metadataOf(planned[0] as PlannedResource);
   return general.flatMap(({ metadata, spec, status }) =>
     Object.entries(spec.hard ?? {}).flatMap(([name, hard = 0]) => {
@@ -146,10 +166,12 @@ async function beyondQuotas(
       const need = amountOf(needs[name] ?? 0);
       if (need + used <= amountOf(hard) || need === 0) return [];
       const text =
-        `ResourceQuota ${namespace}/${metadata.name} allows ${hard} of ${name}, and the pods of this namespace need ` +
+        `ResourceQuota ${namespace}/${metadata.name} allows ${hard} of ${name}, and with Jobs and rollouts the pods of this namespace need ` +
         `${shown(name, need)}${used > 0 ? ` beside the ${shown(name, used)} in use` : ""}. Raise it: \`kubectl edit resourcequota ` +
         `${metadata.name} --namespace ${namespace}\``;
-      return [runs ? warning(text) : error(text)];
+      // Not all Jobs and rollouts run at once: less may do.
+      const mayFit = amountOf(always[name] ?? 0) + used < amountOf(hard);
+      return [runs || mayFit ? warning(text) : error(text)];
     }),
   );
 }

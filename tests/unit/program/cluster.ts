@@ -17,7 +17,8 @@ export interface TestObject {
   readonly [field: string]: unknown;
 }
 
-const pluralOf = ({ kind }: TestObject) => `${kind.toLowerCase()}${kind.endsWith("s") ? "es" : "s"}`;
+const pluralOf = ({ kind }: TestObject) =>
+  `${kind.toLowerCase().replace(/y$/, "ie")}${kind.endsWith("s") ? "es" : "s"}`;
 
 /** Groups whose lists exist without an object; a list of custom resources needs a definition. */
 const isBuiltIn = (path: string) => /^\/api\/|^\/apis\/(apps|batch|[a-z.]+\.k8s\.io)\//.test(path);

@@ -19,6 +19,27 @@ describe("limits of a namespace", () => {
     expect(await findings({ has: [...has, range], plans: fitting })).toEqual([]);
   });
 
+  const resources = { requests: { cpu: "50m", memory: "1001Mi" }, limits: { cpu: "1", memory: "1001Mi" } };
+  const job = (...names: readonly string[]) =>
+    named("batch/v1", "Job", "nx-broker/init", {
+      spec: { template: { spec: { containers: names.map((name) => ({ name, resources })) } } },
+    });
+
+  test("for pods count all their containers", async () => {
+    const ofPods = { ...range, spec: { limits: [{ type: "Pod", max: { memory: "1Gi" } }] } };
+    expect(await findings({ has: [ofPods], plans: [job("one")] })).toEqual([]);
+    expect(await findings({ has: [ofPods], plans: [job("one", "two")] })).toEqual(
+      matching(/^error: .*refuses Job init: 2002Mi of memory is above its maximum of 1Gi/),
+    );
+  });
+
+  test("must leave room for Jobs, and the size that is named does", async () => {
+    const within = (memory: string) => findings({ has: [...has, quota({ memory })], plans: [...plans, job("one")] });
+    expect(await within("192Mi")).toEqual(matching(/^error: .*need 1193Mi\./));
+    expect(await within("1192Mi")).toEqual(matching(/^warning: .*need 1193Mi\./));
+    expect(await within("1193Mi")).toEqual([]);
+  });
+
   test("that are lower than what all pods need are told, with what others use", async () => {
     expect(await findings({ has: [...has, quota({ "requests.cpu": "100m", pods: "10" })], plans })).toEqual(
       matching(/^error: ResourceQuota nx-broker\/team allows 100m of requests\.cpu, and .* need 150m\. Raise it/),

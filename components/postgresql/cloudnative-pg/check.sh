@@ -29,6 +29,13 @@ if [ "$streaming" -lt $((servers - 1)) ]; then
     "if this line stays: $pods"
 fi
 
+# The operator names the slot of a replica after its pod. Debezium gets only what all of these have.
+for replica in $(ask "select replace(substr(slot_name, 7), '_', '-') from pg_replication_slots
+                       where slot_name ~ '^_cnpg_' and not active order by 1"); do
+  problem "change events wait for replica $replica, which does not stream. If its pod has run for minutes, it is cut off or hangs:" \
+    "kubectl delete pod --namespace nx-persistent $replica"
+done
+
 waiting=$(ask "select count(*) from pg_stat_activity where wait_event = 'SyncRep' and state_change < now() - interval '10 seconds'")
 if [ "$synchronous" -gt "$streaming" ]; then
   problem "commits wait: $synchronous replicas must have each commit (postgresql.synchronousReplicas), and $streaming stream." \

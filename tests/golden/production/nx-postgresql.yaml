@@ -172,7 +172,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     staging: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
   data.check.sh:
     staging: components/postgresql/statefulset/check.sh 8f5ca7fc0b08
-    other: components/postgresql/cloudnative-pg/check.sh 7abd1efefbc0
+    other: components/postgresql/cloudnative-pg/check.sh 497a75ac1fe9
   data.common.sh:
     staging: components/postgresql/statefulset/common.sh c715b7c83537
   data.init-primary.sh:

@@ -10,6 +10,7 @@ import { checkRemovals } from "../operators/removal.ts";
 import { checkRequirements } from "../operators/requirements.ts";
 import { checkInstalls } from "../operators/second-install.ts";
 import { checkApiServer } from "./api-server.ts";
+import { checkCloudNativePgVersion } from "./cloudnative-pg-version.ts";
 import { checkDns } from "./dns.ts";
 import { checkLimits } from "./limits.ts";
 import { checkMonitoring } from "./monitoring.ts";
@@ -31,6 +32,7 @@ const checks: readonly Check[] = [
   checkRemovals,
   checkInstalls,
   checkRequirements,
+  checkCloudNativePgVersion,
   checkStorage,
   checkPostgresqlVersion,
   checkSingleServer,

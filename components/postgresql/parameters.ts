@@ -6,11 +6,14 @@ import type { PostgresqlSettings } from "../settings/index.ts";
  */
 export const timezone = "Asia/Ho_Chi_Minh";
 
+/** The specification's ten, or what more servers need: one for each replica, one for Debezium, and two for a clone. */
+const walReaders = ({ instances }: PostgresqlSettings) => Math.max(10, instances + 2);
+
 /** The specification's parameters of a primary, but those that depend on who runs the server. */
 export const specified = (settings: PostgresqlSettings) => ({
   wal_level: "logical",
-  max_wal_senders: 10,
-  max_replication_slots: 10,
+  max_wal_senders: walReaders(settings),
+  max_replication_slots: walReaders(settings),
   shared_buffers: settings.sharedBuffers,
   effective_cache_size: settings.effectiveCacheSize,
   work_mem: settings.workMem,

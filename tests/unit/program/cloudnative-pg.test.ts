@@ -32,6 +32,16 @@ describe("the Cluster", () => {
     expect(Object.values(parameters).filter((value) => typeof value !== "string")).toEqual([]);
   });
 
+  test.each([
+    [8, "10"],
+    [20, "22"],
+  ])("of %d servers has %s WAL senders and slots", (instances, count) => {
+    expect(specWith({ instances }).postgresql.parameters).toMatchObject({
+      max_wal_senders: count,
+      max_replication_slots: count,
+    });
+  });
+
   test("acknowledges commits that one of two replicas has, and promotes only a replica that has all of them", () => {
     expect(specWith().postgresql.synchronous).toEqual({
       method: "any",

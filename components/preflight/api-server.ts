@@ -1,5 +1,5 @@
 import { BlockList, isIPv4 } from "node:net";
-import type { V1NetworkPolicy } from "@kubernetes/client-node";
+import type { V1ConfigMap, V1NetworkPolicy } from "@kubernetes/client-node";
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import { apiServerDefaults as defaults } from "../settings/cluster.ts";
@@ -85,4 +85,17 @@ export async function checkApiServer(
     if (closed && !closed[key].map(String).includes(value)) return refused(text);
     return runs ? warning(text) : error(text);
   });
+}
+
+/** By default, Cilium matches no node with the address ranges of policies, and the API server may be on nodes. */
+export async function checkCilium(cluster: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
+  if (!hasOperators(settings)) return [];
+  const { object } = await cluster.lookUp<V1ConfigMap>("/api/v1/namespaces/kube-system/configmaps/cilium-config");
+  if (object === undefined || object.data?.["policy-cidr-match-mode"]?.includes("nodes")) return [];
+  return [
+    warning(
+      "cluster.apiServer.cidrs: this cluster's Cilium matches no node with address ranges. If the API server runs on nodes, " +
+        "the operators cannot reach it: set `policyCIDRMatchMode: nodes` in Cilium's Helm values",
+    ),
+  ];
 }

@@ -9,7 +9,7 @@ import { log, Refusal } from "../contract/messages.ts";
 import { checkRemovals } from "../operators/removal.ts";
 import { checkRequirements } from "../operators/requirements.ts";
 import { checkInstalls } from "../operators/second-install.ts";
-import { checkApiServer } from "./api-server.ts";
+import { checkApiServer, checkCilium } from "./api-server.ts";
 import { checkCloudNativePgVersion } from "./cloudnative-pg-version.ts";
 import { checkDns } from "./dns.ts";
 import { checkLimits } from "./limits.ts";
@@ -37,6 +37,7 @@ const checks: readonly Check[] = [
   checkPostgresqlVersion,
   checkSingleServer,
   checkApiServer,
+  checkCilium,
   checkDns,
   checkSecrets,
   checkPriorityClass,

@@ -35,3 +35,11 @@ test("of an operator that others run, the version in its image counts", async ()
   expect(await ofVersion("1.30.0")).toEqual(matching(/^error: .*Update the operator in namespace cnpg-system/));
   expect(await ofVersion("1.30.1")).toEqual([]);
 });
+
+test("Cilium is warned of unless its address ranges match nodes, and only where operators need them", async () => {
+  const cilium = (mode: string) =>
+    named("v1", "ConfigMap", "kube-system/cilium-config", { data: { "policy-cidr-match-mode": mode } });
+  expect(await about("Cilium", [cilium("")])).toEqual(matching(/^warning: .*policyCIDRMatchMode: nodes/));
+  expect(await about("Cilium", [cilium("nodes")])).toEqual([]);
+  expect(await findings({ has: [cilium("")] })).toEqual([]);
+});

@@ -21,7 +21,7 @@ export async function checkCloudNativePgVersion(
   const existing = others.find(({ metadata }) => metadata.namespace === namespace);
   if ((isOurs ? version : existing && versionOf(imageOf(existing))) !== "1.30.0") return [];
   const fix = isOurs
-    ? `Raise it: ${setCommand("operators.cloudNativePg.version", "1.30.2")}`
+    ? `Raise it, and the tag of images.cloudNativePg: ${setCommand("operators.cloudNativePg.version", "1.30.2")}`
     : `Update the operator in namespace ${namespace} to 1.30.1 or a later 1.30`;
   const text = `operators.cloudNativePg: with version 1.30.0, a failover can leave two primaries. ${fix}`;
   const clusters = planned.filter((resource) => kindOf(resource) === "Cluster");

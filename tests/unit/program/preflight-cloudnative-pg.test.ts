@@ -7,19 +7,14 @@ const database = named("postgresql.cnpg.io/v1", "Cluster", "nx-persistent/pg", {
   spec: { instances: 1, storage: { size: "1Gi" }, resources: {}, affinity: {} },
 });
 
-const about = async (
-  topic: string,
-  has: readonly TestObject[],
-  cloudNativePg: object = {},
-  barmanCloud: object = {},
-) => {
-  const settings = { postgresql, operators: { cloudNativePg, barmanCloud } };
+const about = async (topic: string, has: readonly TestObject[], mode = "install", version = "1.30.2") => {
+  const operators = { cloudNativePg: { mode, version }, barmanCloud: { mode } };
+  const settings = { postgresql, operators, images: { cloudNativePg: `operator:${version}` } };
   return (await findings({ has, settings, plans: [database] })).filter((text) => text.includes(topic));
 };
 
 test("version 1.30.0 is not installed for a new layer, and a running one is warned", async () => {
-  const ofVersion = (version: string, ...has: readonly TestObject[]) =>
-    about("two primaries", has, { mode: "install", version }, { mode: "install" });
+  const ofVersion = (version: string, ...has: readonly TestObject[]) => about("two primaries", has, "install", version);
   expect(await ofVersion("1.30.0")).toEqual(matching(/^error: .*cloudNativePg\.version 1\.30\.2/));
   expect(await ofVersion("1.30.0", database)).toEqual(matching(/^warning: /));
   expect(await ofVersion("1.30.2")).toEqual([]);
@@ -30,7 +25,7 @@ test("of an operator that others run, the version in its image counts", async ()
     const metadata = { namespace: "cnpg-system", name: "helm", labels: { "app.kubernetes.io/name": "cloudnative-pg" } };
     const spec = { template: { spec: { containers: [{ image: `operator:${version}` }] } } };
     const operator = { apiVersion: "apps/v1", kind: "Deployment", metadata, spec };
-    return about("two primaries", [operator], { mode: "existing" }, { mode: "existing" });
+    return about("two primaries", [operator], "existing");
   };
   expect(await ofVersion("1.30.0")).toEqual(matching(/^error: .*Update the operator in namespace cnpg-system/));
   expect(await ofVersion("1.30.1")).toEqual([]);

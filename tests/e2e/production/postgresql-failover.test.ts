@@ -2,8 +2,8 @@ import { type ChangeEvent, removeApplication, type Running, startApplication } f
 import { removeClients, startClients } from "../support/clients.ts";
 import { eventually } from "../support/eventually.ts";
 import type { Named } from "../support/kubernetes.ts";
-import { hosts, type Login, passwordOf, query } from "../support/postgresql.ts";
-import { clientImage, deleteByForce, hang, isWhole, primaryPod } from "../support/production/cluster.ts";
+import { hosts, type Login, passwordOf } from "../support/postgresql.ts";
+import { clientImage, deleteByForce, hang, isWhole, primaryPod, sql } from "../support/production/cluster.ts";
 import {
   deletedByWatchdog,
   firstWriteAfterwards,
@@ -32,7 +32,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   events.stop();
-  await query(client, login, "drop table if exists written");
+  await sql("drop table if exists written");
   await Promise.all([removeClients(), removeApplication()]);
 });
 

@@ -4,7 +4,15 @@ import { kubectl, type KubernetesObject, list, type Named } from "../support/kub
 import { hosts, type Login, passwordOf, query } from "../support/postgresql.ts";
 import { configure, pulumi, tryPulumi } from "../support/stack.ts";
 import { startWriter } from "../support/writer.ts";
-import { clientImage, deleteByForce, isWhole, primaryPod, serverPods, servers } from "../support/production/cluster.ts";
+import {
+  clientImage,
+  deleteByForce,
+  isWhole,
+  primaryPod,
+  serverPods,
+  servers,
+  sql,
+} from "../support/production/cluster.ts";
 
 interface Claim extends KubernetesObject {
   readonly spec: { readonly resources: { readonly requests: { readonly storage: string } } };
@@ -71,5 +79,5 @@ test("all servers deleted at once come back with every acknowledged row", async 
   await eventually(async () => {
     expect(await query(client, operator, "select count(*) from written")).toBe(committed);
   });
-  await query(client, operator, "drop table written");
+  await sql("drop table written");
 });

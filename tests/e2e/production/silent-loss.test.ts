@@ -5,6 +5,7 @@ import { exec, get, kubectl, list, type Named, type Pod, readyPod } from "../sup
 import { redisCli, redisPods } from "../support/redis.ts";
 import { silence } from "../support/silence.ts";
 import { leader as typesenseLeader, node as typesenseNode } from "../support/typesense-nodes.ts";
+import { sql } from "../support/production/cluster.ts";
 import { type PageClient, pageClients, startPageClients, stopPageClients } from "../support/production/page-clients.ts";
 
 /** Seconds after which a client has noticed the loss. Without limits of its own it waits for the kernel's, 15 minutes. */
@@ -75,6 +76,9 @@ beforeAll(async () => {
 afterAll(async () => {
   for (const each of undo) await each();
   await stopPageClients(application);
+  // PostgreSQL keeps a lost pooler's open transactions for five minutes, with their locks.
+  const addresses = lost.map(({ status }) => status.podIP).join();
+  await sql(`select pg_terminate_backend(pid) from pg_stat_activity where client_addr = any ('{${addresses}}')`);
   await clean();
   await pod.remove();
   const replaced = lost.filter(({ metadata }) => metadata.ownerReferences?.[0]?.kind === "StatefulSet");

@@ -4,8 +4,10 @@ import { eventually } from "../e2e/support/eventually.ts";
 import { hosts, passwordOf, query } from "../e2e/support/postgresql.ts";
 import { clientImage, isWhole } from "../e2e/support/production/cluster.ts";
 import {
+  firstWriteAfterwards,
   followEvents,
   limit,
+  longestDelay,
   longestGap,
   type Loss,
   loseMachine,
@@ -25,6 +27,8 @@ const repaired = { timeout: 180 };
 interface Seen {
   /** Seconds between two writes. */
   readonly gap: number;
+  /** Seconds until Debezium read a row, since the new primary's first write at the earliest. */
+  readonly delay: number;
   readonly acknowledged: number;
   readonly lost: number;
   readonly withoutEvent: number;
@@ -39,6 +43,7 @@ export async function failover(rounds = 10): Promise<Measurement[]> {
   const machineLoss: Loss = {
     loss: "its pod is deleted by force, and no packet answered",
     promised: 75,
+    promisedDelay: 60,
     lose: async (primary) => {
       answerAgain = await loseMachine(primary);
     },
@@ -52,7 +57,8 @@ export async function failover(rounds = 10): Promise<Measurement[]> {
       const missing = (): number => withoutEvent(events, given, rows).length;
       // those that are still missing then are counted
       await eventually(() => missing() === 0, repaired).catch(() => undefined);
-      return { gap, acknowledged: rows.length, lost, withoutEvent: missing() };
+      const delay = longestDelay(events, given, await firstWriteAfterwards());
+      return { gap, delay, acknowledged: rows.length, lost, withoutEvent: missing() };
     } finally {
       await answerAgain?.();
       answerAgain = undefined;
@@ -60,12 +66,14 @@ export async function failover(rounds = 10): Promise<Measurement[]> {
   };
   try {
     const measurements: Measurement[] = [];
-    for (const { loss, lose, promised = limit } of [...losses, machineLoss]) {
+    for (const { loss, lose, promised = limit, promisedDelay } of [...losses, machineLoss]) {
       const seen: Seen[] = [];
       for (let round = 0; round < rounds; round++) {
         seen.push(await once({ client, login, lose, during: `${loss}, ${round}` }));
       }
       measurements.push(...summary(loss, seen, promised));
+      const delays = seen.map(({ delay }) => delay);
+      if (promisedDelay !== undefined) measurements.push(distribution("delay of change events", delays, promisedDelay));
     }
     await eventually(isWhole, repaired);
     return measurements;

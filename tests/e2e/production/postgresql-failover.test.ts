@@ -6,9 +6,7 @@ import { hosts, type Login, passwordOf } from "../support/postgresql.ts";
 import { clientImage, deleteByForce, hang, isWhole, primaryPod, sql } from "../support/production/cluster.ts";
 import {
   deletedByWatchdog,
-  firstWriteAfterwards,
   followEvents,
-  longestDelay,
   loseMachine,
   lostRows,
   type Outage,
@@ -36,7 +34,7 @@ afterAll(async () => {
   await Promise.all([removeClients(), removeApplication()]);
 });
 
-// `npm run bench -- failover` measures how long writes pause, and also loses the primary in other ways.
+// `npm run bench -- failover` measures how long writes and events pause, and also loses the primary in other ways.
 describe("the primary's pod is deleted by force while a client writes through the pooler", () => {
   let lost: Outage;
   let committed: readonly number[];
@@ -83,7 +81,7 @@ describe("the primary's machine is lost while a client writes: no connection is 
     await eventually(isWhole, repaired);
   });
 
-  test("each acknowledged row has a change event, which Debezium reads within a minute of the new primary's first write", async () => {
+  test("each acknowledged row has a change event", async () => {
     const lose = async (primary: Named): Promise<void> => {
       answerAgain = await loseMachine(primary);
     };
@@ -92,7 +90,6 @@ describe("the primary's machine is lost while a client writes: no connection is 
     await eventually(() => {
       expect(withoutEvent(events, lost, committed)).toEqual([]);
     }, repaired);
-    expect(longestDelay(events, lost, await firstWriteAfterwards())).toBeLessThan(60);
   });
 });
 

@@ -15,6 +15,8 @@ export interface Loss {
   readonly lose: (primary: Named) => Promise<unknown>;
   /** Seconds without writes that docs/production.md promises. @default the specification's limit */
   readonly promised?: number;
+  /** Seconds from the new primary's first write to its change event, if the page promises that. */
+  readonly promisedDelay?: number;
 }
 
 export const losses: readonly Loss[] = [

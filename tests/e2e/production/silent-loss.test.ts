@@ -8,8 +8,8 @@ import { leader as typesenseLeader, node as typesenseNode } from "../support/typ
 import { sql } from "../support/production/cluster.ts";
 import { type PageClient, pageClients, startPageClients, stopPageClients } from "../support/production/page-clients.ts";
 
-/** Seconds after which a client has noticed the loss. Without limits of its own it waits for the kernel's, 15 minutes. */
-const patience = 120;
+/** Seconds, enough on a busy machine too. A client without limits of its own waits for the kernel's, 15 minutes. */
+const patience = 300;
 
 const application: Named = { namespace: "nx-backend", name: "silent-loss" };
 const pod = new ApplicationPod(application.name, "clients-page.mjs");

@@ -3,6 +3,8 @@ import { mkdirSync, symlinkSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { cached } from "../../tools/local/artifacts/cache.ts";
 import { unpack } from "../../tools/local/artifacts/debian.ts";
+import { redisPrograms } from "../unit/scripts/redis-programs.ts";
+import { rcloneFolder, s3Server } from "../unit/scripts/store-programs.ts";
 import { runJest } from "./jest.ts";
 import type { Step } from "./step.ts";
 
@@ -17,6 +19,8 @@ export function busyboxStep(checkout: string, cacheDir: string): Step {
   return {
     name: "unit tests of scripts under BusyBox",
     run: async (log) => {
+      // Built first: the builds need the machine's own tools, which BusyBox would hide from the tests.
+      await Promise.all([redisPrograms(), rcloneFolder(), s3Server()]);
       const env = { ...process.env, PATH: (await applets(cacheDir, log)) + delimiter + (process.env["PATH"] ?? "") };
       return runJest({
         cwd: checkout,

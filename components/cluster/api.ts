@@ -16,12 +16,14 @@ export interface LiveObject extends ObjectReference {
   readonly metadata: ObjectReference["metadata"] & {
     readonly uid?: string;
     readonly labels?: Readonly<Record<string, string>>;
+    readonly annotations?: Readonly<Record<string, string>>;
     readonly resourceVersion?: string;
     readonly deletionTimestamp?: string;
     readonly managedFields?: readonly {
       readonly manager?: string;
       readonly operation?: string;
       readonly subresource?: string;
+      readonly fieldsV1?: Readonly<Record<string, object | undefined>>;
     }[];
   };
   readonly [field: string]: unknown;

@@ -23,7 +23,7 @@ export async function savedFacts(api: ClusterApi): Promise<HandMade | undefined>
 
 /** The object without what the API server adds to it, and refuses in a new one. */
 function withoutIdentity(object: LiveObject): object {
-  const { name, namespace, labels, annotations } = object.metadata as LiveObject["metadata"] & { annotations?: object };
+  const { name, namespace, labels, annotations } = object.metadata;
   const fields = Object.entries(object).filter(([key]) => key !== "status");
   return { ...Object.fromEntries(fields), metadata: { name, namespace, labels, annotations } };
 }

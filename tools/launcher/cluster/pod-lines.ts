@@ -1,5 +1,10 @@
 /** What `npm run status` says about pods. */
-import { containerProblems, exitReasons, problemLine, type PodStatus } from "./container-problems.ts";
+import {
+  containerProblems,
+  exitReasons,
+  problemLine,
+  type PodStatus,
+} from "../../../components/cluster/container-problems.ts";
 import { type FailedProbe, latestProbeFailures } from "./failed-probes.ts";
 import { killedForMemory } from "./memory.ts";
 

@@ -17,6 +17,8 @@ export interface Declared extends ObjectReference {
   readonly recorded: LiveObject;
   /** Whether secret values are missing, because the state was exported without them. */
   readonly isSealed: boolean;
+  /** Whether the number of its pods is left to an autoscaler. */
+  readonly isAutoscaled: boolean;
 }
 
 /** The key that marks a secret in an exported state. */
@@ -24,7 +26,7 @@ const SECRET_MARK = "4dabf18193072939515e22adb298388d";
 
 /** The objects in a state, which was exported with or without its secrets in plain text. */
 export function declaredObjects(state: ExportedState): Declared[] {
-  return (state.deployment.resources ?? []).filter(isObject).map(({ inputs, outputs }) => {
+  return (state.deployment.resources ?? []).filter(isObject).map(({ inputs, outputs, ignoreChanges = [] }) => {
     const recorded = decoded(outputs, (value) => value) as LiveObject;
     let isSealed = false;
     const hide = (value: unknown) => {
@@ -33,7 +35,15 @@ export function declaredObjects(state: ExportedState): Declared[] {
     };
     const visible = decoded(inputs, hide) as Declared["inputs"];
     const { apiVersion, kind, metadata } = recorded;
-    return { apiVersion, kind, metadata, inputs: visible, recorded, isSealed };
+    return {
+      apiVersion,
+      kind,
+      metadata,
+      inputs: visible,
+      recorded,
+      isSealed,
+      isAutoscaled: ignoreChanges.includes("spec.replicas"),
+    };
   });
 }
 

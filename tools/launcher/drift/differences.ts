@@ -1,5 +1,5 @@
 /**
- * Compares what the stack declares of an object with the live object. Only declared fields count: others belong to
+ * Compares what the stack declares of an object with the live object. Only declared fields, selectors and rules count: others belong to
  * controllers, or to people who added them. The expected value is the one that the API server answered to the last
  * update, because it writes quantities and defaults in its own way.
  */
@@ -20,11 +20,23 @@ interface Field {
 const SHOWN_CHARACTERS = 60;
 
 /** The differences, such as "spec.replicas is 0 instead of 1". */
-export function differences({ kind, inputs, recorded }: Declared, live: LiveObject): string[] {
+export function differences({ kind, inputs, recorded, isAutoscaled }: Declared, live: LiveObject): string[] {
   const isSecret = kind === "Secret";
   const declared = isSecret ? dataOf(inputs) : kind === "PersistentVolumeClaim" ? withoutClass(inputs) : inputs;
-  return compare({ path: "", declared, recorded, live, isHidden: isSecret });
+  const found = compare({ path: "", declared, recorded, live, isHidden: isSecret });
+  const fields = found.length > 0 ? [] : (wholeFields[kind] ?? []);
+  const added = fields.filter((key) => !isDeepStrictEqual(item(recorded["spec"], key), item(live["spec"], key)));
+  return [
+    ...found.filter((line) => !(isAutoscaled && line.startsWith("spec.replicas "))),
+    ...added.map((key) => `spec.${key} has more than the stack declares`),
+  ];
 }
+
+/** Fields of `spec` whose meaning changes with whatever is added to them. */
+const wholeFields: Readonly<Record<string, readonly string[]>> = {
+  Service: ["selector"],
+  NetworkPolicy: ["podSelector", "ingress", "egress"],
+};
 
 /** A claim that was made again has the StorageClass of that time, which nobody can change. */
 function withoutClass(inputs: Declared["inputs"]): unknown {
@@ -76,7 +88,7 @@ const areListsOfOneLength = (...values: readonly unknown[]): boolean =>
   values.every((value) => Array.isArray(value) && value.length === (values[0] as unknown[]).length);
 
 const item = (container: unknown, key: string | number): unknown =>
-  (container as Readonly<Record<string | number, unknown>>)[key];
+  (container as Readonly<Record<string | number, unknown>> | undefined)?.[key];
 
 const memberPath = (path: string, key: string): string =>
   /^\w+$/.test(key) ? `${path}${path === "" ? "" : "."}${key}` : `${path}["${key}"]`;

@@ -8,6 +8,7 @@ export interface StateResource {
   /** Replaced, and to be deleted. */
   readonly delete?: boolean;
   readonly id?: string;
+  readonly ignoreChanges?: readonly string[];
   readonly inputs?: Readonly<Record<string, unknown>>;
   readonly outputs?: Readonly<Record<string, unknown>>;
 }

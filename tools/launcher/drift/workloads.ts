@@ -1,6 +1,6 @@
 /** Workloads that do not have the pods that the stack declares. */
 import type { ClusterApi, LiveObject, ObjectReference } from "../../../components/cluster/api.ts";
-import { readRefusedPods } from "../cluster/refused-pods.ts";
+import { readRefusedPods } from "../../../components/cluster/refused-pods.ts";
 import type { Declared } from "./declared.ts";
 import { nameOf } from "./drift.ts";
 
@@ -21,7 +21,7 @@ export async function unreadyWorkloads(api: ClusterApi, declared: readonly Decla
   const lines = await Promise.all(
     workloads.map(async (each) => {
       const live = await api.read(each);
-      const shortage = live === undefined ? undefined : shortageOf(each.recorded, live);
+      const shortage = live === undefined ? undefined : shortageOf(each.isAutoscaled ? live : each.recorded, live);
       return shortage === undefined ? [] : [`${nameOf(each)}: ${shortage}${await refusalOf(api, each)}`];
     }),
   );

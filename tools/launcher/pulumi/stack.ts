@@ -2,6 +2,12 @@
 import { rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { openClusterApi, type ClusterApi } from "../../../components/cluster/api.ts";
+import {
+  isImageProblem,
+  problemLine,
+  watchContainerProblems,
+  type PodProblem,
+} from "../../../components/cluster/container-problems.ts";
 import { until } from "../../../components/cluster/until.ts";
 import {
   certManagerNamespace,
@@ -10,7 +16,6 @@ import {
   strimziNamespace,
 } from "../../../components/contract/names.ts";
 import type { PhaseLog } from "../../local/report.ts";
-import { isImageProblem, problemLine, watchContainerProblems, type PodProblem } from "../cluster/container-problems.ts";
 import { declaredObjects } from "../drift/declared.ts";
 import { driftLines, findDrift, settledDrift, type Drift, type StackState } from "../drift/drift.ts";
 import { type ExportedState } from "../drift/exported-state.ts";

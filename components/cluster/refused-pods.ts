@@ -2,7 +2,7 @@
  * Pods that are not even created, because a quota, a LimitRange or a policy of the cluster refuses them. Only events of the
  * controller that wants them say so.
  */
-import type { ClusterApi } from "../../../components/cluster/api.ts";
+import type { ClusterApi } from "./api.ts";
 
 export interface ControllerEvent {
   readonly involvedObject: {

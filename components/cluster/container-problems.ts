@@ -2,7 +2,7 @@
  * Containers that the kubelet cannot start: above all, images that cannot be pulled; and pods that cannot be created. Pulumi
  * reports them only when its time limit for the rollout is over.
  */
-import type { ClusterApi } from "../../../components/cluster/api.ts";
+import type { ClusterApi } from "./api.ts";
 import { readRefusedPods, type RefusedPods } from "./refused-pods.ts";
 
 /** The fields of a pod that are used here. */
@@ -17,6 +17,8 @@ export interface PodStatus {
 interface ContainerStatus {
   readonly name: string;
   readonly image: string;
+  readonly ready?: boolean;
+  readonly restartCount?: number;
   readonly state?: {
     readonly waiting?: { readonly reason?: string; readonly message?: string };
     readonly terminated?: Termination;
@@ -48,15 +50,21 @@ const reasons: readonly string[] = [...imageReasons, "CreateContainerConfigError
 /** The kubelet has not read a new Secret or ConfigMap yet, and will do so by itself. */
 const PASSING = /failed to sync \w+ cache/;
 
-const POLL_MS = 2000;
+/** A server may end once or twice because another one starts later. */
+const RESTARTS = 3;
+
+const containersOf = ({ status }: PodStatus) => [
+  ...(status?.initContainerStatuses ?? []),
+  ...(status?.containerStatuses ?? []),
+];
 
 /** The containers that cannot start, and why. */
 export function containerProblems(pods: readonly PodStatus[]): ContainerProblem[] {
   return pods
     .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
-    .flatMap(({ metadata, status }) => {
-      const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
-      return containers.flatMap(({ name, image, state }) => {
+    .flatMap((each) => {
+      const { metadata } = each;
+      return containersOf(each).flatMap(({ name, image, state }) => {
         const { reason = "", message = "" } = state?.waiting ?? {};
         if (!reasons.includes(reason) || PASSING.test(message)) return [];
         const pod = `${metadata.namespace}/${metadata.name}`;
@@ -66,16 +74,36 @@ export function containerProblems(pods: readonly PodStatus[]): ContainerProblem[
 }
 
 /** The last line that each failed container of a pod has written: "init-primary exited with 1: ERROR: ...". */
-export function exitReasons({ status }: PodStatus): string[] {
-  const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
-  return containers.flatMap(({ name, state, lastState }) => {
-    const { exitCode = 0, message = "" } = state?.terminated ?? lastState?.terminated ?? {};
-    const line = message.trim().split("\n").at(-1) ?? "";
-    return exitCode === 0 || line === "" ? [] : [`${name} exited with ${exitCode}: ${line}`];
-  });
+export const exitReasons = (pod: PodStatus): string[] => containersOf(pod).flatMap((each) => exitOf(each) ?? []);
+
+function exitOf({ name, state, lastState }: ContainerStatus): string | undefined {
+  const { exitCode = 0, message = "" } = state?.terminated ?? lastState?.terminated ?? {};
+  const line = message.trim().split("\n").at(-1) ?? "";
+  return exitCode === 0 || line === "" ? undefined : `${name} exited with ${exitCode}: ${line}`;
 }
 
-export type PodProblem = ContainerProblem | RefusedPods;
+export interface Crash {
+  readonly pod: string;
+  readonly container: string;
+  readonly exit: string;
+}
+
+/** The containers that end again and again, each with its last words. */
+export function crashes(pods: readonly PodStatus[]): Crash[] {
+  return pods.flatMap((each) =>
+    containersOf(each).flatMap((status) => {
+      const { name: container, restartCount = 0, state, lastState } = status;
+      if (restartCount < RESTARTS || (state?.waiting?.reason !== "CrashLoopBackOff" && !state?.terminated?.exitCode))
+        return [];
+      const { exitCode = 0, reason = "" } = state.terminated ?? lastState?.terminated ?? {};
+      const words = reason === "OOMKilled" ? undefined : exitOf(status);
+      const exit = words ?? `${container} exited with ${exitCode}: ${reason}`;
+      return [{ pod: `${each.metadata.namespace}/${each.metadata.name}`, container, exit }];
+    }),
+  );
+}
+
+export type PodProblem = ContainerProblem | Crash | RefusedPods;
 
 /** Whether another image can solve the problem. */
 export const isImageProblem = (problem: PodProblem): problem is ContainerProblem =>
@@ -84,6 +112,7 @@ export const isImageProblem = (problem: PodProblem): problem is ContainerProblem
 /** "pod nx-broker/nx-redis-2 cannot start: image redis:8 (container redis): ErrImagePull: ... not found" */
 export function problemLine(problem: PodProblem): string {
   if ("controller" in problem) return `${problem.controller} cannot create its pods: ${problem.message}`;
+  if ("exit" in problem) return `pod ${problem.pod} ends again and again: ${problem.exit}`;
   const { pod, container, image, reason, message } = problem;
   const cause = [reason, message].filter((text) => text !== "").join(": ");
   return `pod ${pod} cannot start: image ${image} (container ${container}): ${cause}`;
@@ -102,19 +131,20 @@ export interface ProblemWatch {
 }
 
 /** What makes a problem another one than before: not the pod, of which there may be several. */
-const keyOf = (problem: PodProblem): string =>
-  "controller" in problem
-    ? problemLine(problem)
-    : `${problem.container} ${problem.image} ${String(isImageProblem(problem))}`;
+function keyOf(problem: PodProblem): string {
+  if ("controller" in problem) return problemLine(problem);
+  return `${problem.container} ${"exit" in problem ? "" : problem.image} ${String(isImageProblem(problem))}`;
+}
 
 /**
- * Looks at the pods every two seconds.
+ * Looks at the pods again and again, without keeping the process alive.
  * @param told called once for each image and container that cannot start, and each controller that cannot create pods
  */
 export function watchContainerProblems(
   api: ClusterApi,
   namespaces: readonly string[],
   told: (problem: PodProblem) => void,
+  pollMs = 2000,
 ): ProblemWatch {
   const known = new Set<string>();
   let current: readonly PodProblem[] = [];
@@ -123,14 +153,15 @@ export function watchContainerProblems(
       Promise.all(namespaces.map((namespace) => api.pods<PodStatus>(namespace))),
       Promise.all(namespaces.map((namespace) => readRefusedPods(api, namespace))),
     ]);
-    current = [...containerProblems(pods.flat()), ...refused.flat()];
-    for (const problem of current.filter((each) => !known.has(keyOf(each)))) {
+    current = [...containerProblems(pods.flat()), ...crashes(pods.flat()), ...refused.flat()];
+    for (const problem of current) {
+      if (known.has(keyOf(problem))) continue;
       known.add(keyOf(problem));
       told(problem);
     }
   };
   // A failed look is not an error of its own: Pulumi reports a cluster that does not answer.
-  const timer = setInterval(() => void look().catch(() => undefined), POLL_MS);
+  const timer = setInterval(() => void look().catch(() => undefined), pollMs).unref();
   return {
     get current() {
       return current;

@@ -1,5 +1,10 @@
-import { containerProblems, exitReasons, problemLine } from "../../../tools/launcher/cluster/container-problems.ts";
-import { refusedPods } from "../../../tools/launcher/cluster/refused-pods.ts";
+import {
+  containerProblems,
+  crashes,
+  exitReasons,
+  problemLine,
+} from "../../../components/cluster/container-problems.ts";
+import { refusedPods } from "../../../components/cluster/refused-pods.ts";
 import { settingOf } from "../../../tools/launcher/pulumi/image-setting.ts";
 
 const waiting = (reason: string, message: string) => ({
@@ -56,6 +61,20 @@ test("a failed container is told with the last line of its log, also while it wa
     },
   };
   expect(exitReasons(pod)).toEqual(["init exited with 1: ERROR: the volume is empty"]);
+});
+
+test("a container that has ended three times is told with its last words, or with the lack of memory", () => {
+  const told = (restartCount: number, reason: string) => {
+    const terminated = { exitCode: 137, reason, message: "starting\nFATAL: no such role" };
+    const state = { waiting: { reason: "CrashLoopBackOff" } };
+    const containerStatuses = [{ name: "web", image: "web:1", restartCount, state, lastState: { terminated } }];
+    return crashes([{ metadata: { namespace: "shop", name: "web-2" }, status: { containerStatuses } }]).map(
+      problemLine,
+    );
+  };
+  expect(told(2, "Error")).toEqual([]);
+  expect(told(3, "Error")).toEqual(["pod shop/web-2 ends again and again: web exited with 137: FATAL: no such role"]);
+  expect(told(3, "OOMKilled")).toEqual(["pod shop/web-2 ends again and again: web exited with 137: OOMKilled"]);
 });
 
 describe("pods that cannot be created", () => {

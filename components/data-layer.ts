@@ -4,11 +4,12 @@ import { monitoringInUse, storeInUse, type ServerName, type Settings } from "./s
 import { captureUser, kafkaStore, postgresqlStore } from "./chosen-stores.ts";
 import { openClusterApi, type ClusterApi } from "./cluster/api.ts";
 import type { Connection } from "./contract/connection.ts";
+import { Refusal } from "./contract/messages.ts";
 import type { CaptureStore, KafkaStore, PostgresqlStore, RedisStore, SearchStore } from "./contract/stores.ts";
 import { Debezium } from "./debezium/debezium.ts";
 import { withDomain } from "./kubernetes/dns-domain.ts";
 import { podAccounts } from "./kubernetes/pod-settings.ts";
-import { untilRolledOut } from "./kubernetes/rollout.ts";
+import type { ObservedObjects } from "./kubernetes/repairs.ts";
 import { VolumeClaims } from "./kubernetes/volume-claims.ts";
 import { Monitoring } from "./monitoring/monitoring.ts";
 import { Namespaces, namespacesOf } from "./namespaces.ts";
@@ -42,8 +43,23 @@ export interface DataLayerArgs {
   readonly postgresqlPrimary?: ServerName | undefined;
   /** What the cluster has of a data layer already. */
   readonly found: LiveLayer;
+  /** The objects of a layer that runs. @default none is repaired */
+  readonly observed?: ObservedObjects;
   /** The cluster that the layer's objects are compared with before any of them is registered. @default they are not compared */
   readonly cluster?: ClusterApi;
+}
+
+/** The engines that have a layer. With Pulumi's Automation API, one process runs several programs. */
+const engines = new WeakSet<object>();
+
+function refuseSecondLayer(): void {
+  const engine = pulumi.runtime.getMonitor() ?? {};
+  if (engines.has(engine)) {
+    throw new Refusal(
+      "A stack can have one DataLayer, whose resources have fixed names: give each cluster a stack of its own.",
+    );
+  }
+  engines.add(engine);
 }
 
 /** BANA's data layer in one cluster. Nothing of it is registered before it fits the cluster and the declared nodes. */
@@ -56,6 +72,7 @@ export class DataLayer extends pulumi.ComponentResource {
   readonly connections: readonly Connection[];
 
   constructor(name: string, args: DataLayerArgs, opts?: pulumi.ComponentResourceOptions) {
+    refuseSecondLayer();
     const { found, settings, context } = args;
     const api =
       args.cluster ?? openClusterApi({ context: new Promise((known) => pulumi.output(context).apply(known)) });
@@ -82,7 +99,7 @@ export class DataLayer extends pulumi.ComponentResource {
     const state = ownership.identify(this, provider);
     // Of a refused plan, the ownership is never checked: who waits only for that would wait for ever.
     const allowed = planCheck.passed.then(() => ownership.checked);
-    const transformations = transformationsOf(settings, untilRolledOut(api));
+    const transformations = transformationsOf(settings, api, args.observed ?? {});
     const own = { parent: this, providers: [provider], transformations };
 
     // What a component waits for holds for its children: see "The order" in docs/architecture.md.
@@ -160,7 +177,7 @@ export class DataLayer extends pulumi.ComponentResource {
     }
 
     const variables = stores.map(({ sharedVariables }) => sharedVariables);
-    new SharedConfig("shared-config", { stores: variables, api }, { ...own, dependsOn: [namespaces] });
+    new SharedConfig("shared-config", { stores: variables }, { ...own, dependsOn: [namespaces] });
     const { beforeMark, lastSteps } = ownership;
     new OwnershipMark("data-layer-mark", { state, lastSteps }, { ...own, dependsOn: [namespaces, ...beforeMark] });
     const connections = [...stores, this.debezium].flatMap((store) => store.connections);

@@ -3,6 +3,7 @@ import { openClusterApi } from "./cluster/api.ts";
 import { checkDeletions, liveClusters, livePrimary, type DataLayerArgs } from "./data-layer.ts";
 import { capture } from "./debezium/capture/pods.ts";
 import { applicationUser } from "./kafka/user.ts";
+import { observeObjects } from "./kubernetes/repairs.ts";
 import { withDiscovery } from "./monitoring/discovery.ts";
 import { usesCloudNativePg } from "./operators/installed.ts";
 import { readManifests } from "./operators/manifest.ts";
@@ -43,7 +44,7 @@ async function prepared(given: Settings): Promise<DataLayerArgs> {
   const cluster = openClusterApi({ context });
   // First, and alone: parsing manifests blocks the program for seconds, which would look like a cluster that does not answer.
   await cluster.checkAccess();
-  const [settings, manifests, postgresqlClusters, postgresqlPrimary, found] = await Promise.all([
+  const [settings, manifests, postgresqlClusters, postgresqlPrimary, found, objects] = await Promise.all([
     withApiServer(cluster, given)
       .then((known) => withRunningStrimzi(cluster, known))
       .then((known) => withDiscovery(cluster, known)),
@@ -57,8 +58,12 @@ async function prepared(given: Settings): Promise<DataLayerArgs> {
       },
       kafkaUser: applicationUser(),
       captureSlot: capture.slot,
+      maxConnections: given.postgresql.maxConnections,
     }),
+    observeObjects(cluster),
   ]);
   checkDeletions(settings, postgresqlClusters);
-  return { settings, manifests, context, postgresqlClusters, postgresqlPrimary, found, cluster };
+  // Before the first update has marked the cluster, the state has nothing that could differ from it.
+  const observed = found.owner ? { ...objects, Cluster: [...postgresqlClusters.values()] } : {};
+  return { settings, manifests, context, postgresqlClusters, postgresqlPrimary, found, observed, cluster };
 }

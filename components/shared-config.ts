@@ -1,20 +1,16 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterApi } from "./cluster/api.ts";
 import type { SharedVariables } from "./contract/stores.ts";
-import { keepFieldsOfOthers } from "./kubernetes/fields-of-others.ts";
 import { configMap, opaqueSecret } from "./kubernetes/objects.ts";
 
 export interface SharedConfigArgs {
   readonly stores: readonly SharedVariables[];
-  readonly api: ClusterApi;
 }
 
 /** Connection variables of the backend services: `shared-config` and `nx-shared-secret` in `nx-backend`. */
 export class SharedConfig extends pulumi.ComponentResource {
-  constructor(name: string, { stores, api }: SharedConfigArgs, opts?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, { stores }: SharedConfigArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:SharedConfig", name, {}, opts);
-    // Applications' teams add variables of their own.
-    const own = { parent: this, hooks: { beforeUpdate: [keepFieldsOfOthers(api)] } };
+    const own = { parent: this };
     const place = { namespace: "nx-backend" } as const;
     configMap("shared-config", place, merged(stores.map(({ plain }) => plain)), own);
     opaqueSecret("nx-shared-secret", place, merged(stores.map(({ secret }) => secret)), own);

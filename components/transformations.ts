@@ -1,17 +1,33 @@
 /** What Pulumi changes in the layer's objects, and no store's code shows. A takeover adds `Ownership.rules`. */
 import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "./settings/index.ts";
+import type { ClusterApi } from "./cluster/api.ts";
 import { applyDomain } from "./kubernetes/dns-domain.ts";
+import { keepFieldsOfOthers } from "./kubernetes/fields-of-others.ts";
+import { podMakers } from "./kubernetes/pod-makers.ts";
+import { tellPodProblems } from "./kubernetes/pod-problems.ts";
 import { applyPodSettings } from "./kubernetes/pod-settings.ts";
-import { hasRollout } from "./kubernetes/rollout.ts";
+import { leaveToAutoscalers, repairs, type ObservedObjects } from "./kubernetes/repairs.ts";
+import { hasRollout, untilRolledOut } from "./kubernetes/rollout.ts";
 
-/** @param rolledOut ends the update of a workload when its pods are replaced */
-export const transformationsOf = (
-  settings: Settings,
-  rolledOut: pulumi.ResourceHook,
-): pulumi.ResourceTransformation[] => [
-  ({ type, props, opts }) => ({ props: applyPodSettings(settings.pods, type, props), opts }),
-  ({ type, name, props, opts }) => ({ props: applyDomain(settings.cluster.domain, type, name, props), opts }),
+const withHooks =
+  (applies: (type: string) => boolean, hooks: pulumi.ResourceHookBinding): pulumi.ResourceTransformation =>
   ({ type, props, opts }) =>
-    hasRollout(type) ? { props, opts: pulumi.mergeOptions(opts, { hooks: { afterUpdate: [rolledOut] } }) } : undefined,
-];
+    applies(type) ? { props, opts: pulumi.mergeOptions(opts, { hooks }) } : undefined;
+
+export function transformationsOf(
+  settings: Settings,
+  api: ClusterApi,
+  observed: ObservedObjects,
+): pulumi.ResourceTransformation[] {
+  const problems = [tellPodProblems(api)];
+  return [
+    ({ type, props, opts }) => ({ props: applyPodSettings(settings.pods, type, props), opts }),
+    ({ type, name, props, opts }) => ({ props: applyDomain(settings.cluster.domain, type, name, props), opts }),
+    repairs(observed, api),
+    leaveToAutoscalers(observed),
+    withHooks((type) => type.startsWith("kubernetes:"), { beforeUpdate: [keepFieldsOfOthers(api)] }),
+    withHooks((type) => podMakers.has(type), { beforeCreate: problems, beforeUpdate: problems }),
+    withHooks(hasRollout, { afterUpdate: [untilRolledOut(api)] }),
+  ];
+}

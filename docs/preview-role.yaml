@@ -5,7 +5,11 @@ metadata:
   name: bana-data-layer-preview
 rules:
   - apiGroups: [""]
-    resources: [configmaps, limitranges, namespaces, nodes, persistentvolumeclaims, persistentvolumes, resourcequotas]
+    resources:
+      [configmaps, limitranges, namespaces, nodes, persistentvolumeclaims, persistentvolumes, resourcequotas, services]
+    verbs: [get, list]
+  - apiGroups: [autoscaling]
+    resources: [horizontalpodautoscalers]
     verbs: [get, list]
   - apiGroups: [apps]
     resources: [daemonsets, deployments, statefulsets]

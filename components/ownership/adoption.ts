@@ -3,7 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi } from "../cluster/api.ts";
 import { adoptedKey } from "../contract/adopted.ts";
 import type { HandMade } from "./hand-made/facts.ts";
-import { passwordsIn } from "./passwords.ts";
+import { findPasswords, usedPassword } from "./passwords.ts";
 
 /** What a layer's servers use now. */
 export interface Former {
@@ -19,13 +19,13 @@ const kafkaFiles = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "nx-
 
 /** Reads what a layer's servers use now. */
 export async function readFormer(api: ClusterApi, handMade?: HandMade): Promise<Former> {
-  const [password, live] = await Promise.all([passwordsIn(api), api.read(kafkaFiles)]);
+  const [found, live] = await Promise.all([findPasswords(api), api.read(kafkaFiles)]);
   const files = (live?.["data"] ?? {}) as Former["kafka"];
   const kafka =
     handMade?.kafkaCluster === undefined
       ? { "cluster-id": files["cluster-id"], "other-users": files["other-users"] }
       : { "cluster-id": handMade.kafkaCluster, "other-users": handMade.kafkaUsers.map((user) => `${user}\n`).join("") };
-  return { password, kafka, handMade };
+  return { password: (resource) => usedPassword(found(resource)), kafka, handMade };
 }
 
 /** Gives resources the passwords and IDs that the layer has already, so that nothing restarts and nobody is locked out. */

@@ -3,12 +3,13 @@ import * as random from "@pulumi/random";
 import type { ClusterApi, ObjectReference } from "../cluster/api.ts";
 import { Gate } from "../contract/gate.ts";
 import { keepValues } from "./adoption.ts";
+import { refusalOfSelectors } from "./hand-made/labels.ts";
 import { isPreparation } from "./takeover-plan.ts";
 import type { LiveLayer } from "./live-layer.ts";
 import { ForeignDataLayer } from "./refusal.ts";
 import { replaceFormerObjects, standbyFirst } from "./replacement.ts";
 import { refusalOfSizes } from "./sizes.ts";
-import { beginTakeover, endTakeover } from "./takeover.ts";
+import { beginTakeover, endTakeover, serversOf } from "./takeover.ts";
 import { refusalOfPasswords } from "./unusable-passwords.ts";
 import { refusalOfFormerState, refusalOfNewState, refusalOfState } from "./state-refusals.ts";
 
@@ -86,6 +87,7 @@ export class Ownership {
       const objects = existing.map(({ live }) => live).filter((live) => !isPreparation(live));
       const refusal =
         refusalOfNewState(found, objects, this.#mayTakeOver) ??
+        (await refusalOfSelectors(api, serversOf(existing))) ??
         refusalOfSizes(existing) ??
         (found.former && refusalOfPasswords(found.former, this.#passwords));
       if (refusal === undefined && found.former && objects.length > 0) {

@@ -1,5 +1,5 @@
 import type { ClusterApi } from "../cluster/api.ts";
-import { namespaces } from "../contract/names.ts";
+import { namespaces, type Namespace } from "../contract/names.ts";
 
 interface Secret {
   readonly metadata: { readonly name: string };
@@ -39,14 +39,43 @@ export function describePlaces(resource: string): string {
   return `key ${key} of Secret ${secret}${other}`;
 }
 
-/** Finds the passwords that a layer's servers use, by the names of their `RandomPassword`. */
-export async function passwordsIn(api: ClusterApi): Promise<(resource: string) => string | undefined> {
-  const lists = namespaces.map((namespace) => api.list<Secret>({ apiVersion: "v1", kind: "Secret" }, namespace));
-  const data = new Map((await Promise.all(lists)).flat().map((secret) => [secret.metadata.name, secret.data]));
-  const valueOf = ({ secret, key }: Place) => data.get(secret)?.[key];
-  return (resource) => {
-    const variable = variableOf(resource);
-    const encoded = valueOf(placeOf(resource)) ?? (variable && valueOf({ secret: "nx-shared-secret", key: variable }));
+/** Where the Secrets of each name belong. Others copy them to further namespaces, and a copy may be out of date. */
+const homes: readonly (readonly [secret: RegExp, namespace: Namespace])[] = [
+  [/^nx-postgresql-/, "nx-persistent"],
+  [/^nx-typesense-|^nx-kafka-user-nx\.debezium$/, "nx-search"],
+  [/^nx-shared-secret$|^nx-kafka-user-(?!nx\.)/, "nx-backend"],
+  [/^nx-(redis|kafka)-/, "nx-broker"],
+];
+
+/** The values of a password, by where they are. */
+export interface FoundPassword {
+  readonly ofStore: string | undefined;
+  readonly ofApplications: string | undefined;
+  /** In a Secret of the store's name in another namespace. */
+  readonly elsewhere: string | undefined;
+}
+
+/** Finds the passwords of a layer, by the names of their `RandomPassword`. */
+export async function findPasswords(api: ClusterApi): Promise<(resource: string) => FoundPassword> {
+  const lists = await Promise.all(
+    namespaces.map((namespace) => api.list<Secret>({ apiVersion: "v1", kind: "Secret" }, namespace)),
+  );
+  const valueOf = ({ secret, key }: Place, isAtHome = true) => {
+    const home = homes.find(([pattern]) => pattern.test(secret))?.[1];
+    const candidates = lists.filter((_, index) => (namespaces[index] === home) === isAtHome).flat();
+    const encoded = candidates.find(({ metadata }) => metadata.name === secret)?.data?.[key];
     return encoded === undefined ? undefined : Buffer.from(encoded, "base64").toString();
   };
+  return (resource) => {
+    const variable = variableOf(resource);
+    return {
+      ofStore: valueOf(placeOf(resource)),
+      ofApplications: variable && valueOf({ secret: "nx-shared-secret", key: variable }),
+      elsewhere: valueOf(placeOf(resource), false),
+    };
+  };
 }
+
+/** The value that the servers use. */
+export const usedPassword = ({ ofStore, ofApplications, elsewhere }: FoundPassword): string | undefined =>
+  ofStore ?? ofApplications ?? elsewhere;

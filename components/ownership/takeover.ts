@@ -4,6 +4,7 @@ import type { ClusterApi } from "../cluster/api.ts";
 import { log } from "../contract/messages.ts";
 import { psql } from "../contract/psql.ts";
 import type { HandMade } from "./hand-made/facts.ts";
+import { warningOfFormerTools } from "./hand-made/former-tools.ts";
 import { labelPods } from "./hand-made/labels.ts";
 import { save } from "./hand-made/saved.ts";
 import { stepFor, table, type Succession } from "./takeover-plan.ts";
@@ -12,12 +13,23 @@ interface PodMaker {
   readonly spec: { readonly template: { readonly metadata: { readonly labels: Readonly<Record<string, string>> } } };
 }
 
+/** The StatefulSets and Deployments that exist, each with the labels of its successor's pods. */
+export const serversOf = (existing: readonly Succession[]) =>
+  existing
+    .filter(({ live }) => live.kind === "StatefulSet" || live.kind === "Deployment")
+    .map(({ live, wanted }) => ({
+      former: live,
+      labels: (wanted as unknown as PodMaker).spec.template.metadata.labels,
+    }));
+
 /** A preview says what becomes of each object. An update saves those that somebody made by hand, and prepares their pods. */
 export async function beginTakeover(
   api: ClusterApi,
   existing: readonly Succession[],
   handMade: HandMade | undefined,
 ): Promise<void> {
+  const tools = handMade && warningOfFormerTools(existing.map(({ live }) => live));
+  if (tools !== undefined) await log.warn(tools);
   if (pulumi.runtime.isDryRun()) {
     await log.info(table(existing.map(({ live, wanted }) => ({ object: live, step: stepFor(live, wanted) }))));
     return;
@@ -26,14 +38,7 @@ export async function beginTakeover(
   // Jobs have done their work, and cannot be created from what they are now.
   const objects = existing.map(({ live }) => live).filter(({ kind }) => kind !== "Job");
   await save(api, objects, handMade);
-  const servers = existing.filter(({ live }) => live.kind === "StatefulSet" || live.kind === "Deployment");
-  await labelPods(
-    api,
-    servers.map(({ live, wanted }) => ({
-      former: live,
-      labels: (wanted as unknown as PodMaker).spec.template.metadata.labels,
-    })),
-  );
+  await labelPods(api, serversOf(existing));
 }
 
 /** Drops the replication slots that nobody reads any more: PostgreSQL would keep its log for them. */

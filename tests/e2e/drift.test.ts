@@ -22,7 +22,8 @@ async function changeByHand(): Promise<void> {
   const replicas = ["deployment/nx-pgbouncer", "--namespace=nx-persistent", "--replicas=0"];
   const port = '{"data":{"APP_ENV_TYPESENSE_PORT":"1","APP_ENV_OWN":"kept"}}';
   const password = '{"stringData":{"APP_ENV_TYPESENSE_API_KEY":"other","APP_ENV_JWT_SECRET":"kept"}}';
-  const key = '{"data":{"TYPESENSE_API_KEY":"b3RoZXI="}}';
+  const key = '{"data":{"TYPESENSE_API_KEY":"b3RoZXI=","OWN":"a2VwdA=="}}';
+  const selector = '{"spec":{"selector":{"app":"replica"}}}';
   const merge = ["--type=merge", "--patch"];
   await Promise.all([
     kubectl(["delete", "secret", secret.name, "--namespace", secret.namespace]),
@@ -32,6 +33,8 @@ async function changeByHand(): Promise<void> {
     kubectl(["patch", "configmap", "shared-config", "--namespace=nx-backend", ...merge, port]),
     kubectl(["patch", "secret", "nx-shared-secret", "--namespace=nx-backend", ...merge, password]),
     kubectl(["patch", "secret", "nx-typesense-secret", "--namespace=nx-search", ...merge, key]),
+    kubectl(["annotate", ...replicas.slice(0, 2), "reloader.stakater.com/auto=true"]),
+    kubectl(["patch", "service", "nx-postgresql-replica-headless", "--namespace=nx-persistent", ...merge, selector]),
     kubectl(["label", "service", "nx-kafka", "--namespace=nx-broker", "app.kubernetes.io/part-of=x", "--overwrite"]),
   ]);
 }
@@ -58,6 +61,7 @@ test("what somebody deleted or changed: npm run status names it and exits 1, npm
     "Secret nx-broker/nx-redis-secret: missing",
     "Secret nx-search/nx-typesense-secret: data.TYPESENSE_API_KEY has changed",
     'Service nx-broker/nx-kafka: metadata.labels["app.kubernetes.io/part-of"] is "x" instead of "bana-data-layer"',
+    "Service nx-persistent/nx-postgresql-replica-headless: spec.selector has more than the stack declares",
     "StatefulSet nx-search/nx-typesense: missing",
   ]);
 
@@ -72,6 +76,11 @@ test("what somebody deleted or changed: npm run status names it and exits 1, npm
   expect((await get<Secret>("configmap", inBackend("shared-config"))).data).toMatchObject({ APP_ENV_OWN: "kept" });
   const { APP_ENV_JWT_SECRET: jwt = "" } = (await get<Secret>("secret", inBackend("nx-shared-secret"))).data;
   expect(Buffer.from(jwt, "base64").toString()).toBe("kept");
+  const ofTypesense = await get<Secret>("secret", { namespace: "nx-search", name: "nx-typesense-secret" });
+  expect(ofTypesense.data).toMatchObject({ OWN: "a2VwdA==" });
+  expect(await get("deployment", { namespace: "nx-persistent", name: "nx-pgbouncer" })).toMatchObject({
+    metadata: { annotations: { "reloader.stakater.com/auto": "true" } },
+  });
   // the password and the volume are the former ones
   expect((await get<Secret>("secret", secret)).data).toEqual(data);
   expect(await typesense("DELETE", "/collections/drift")).toContain('"title"');

@@ -1,7 +1,9 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { removeClients, startClients } from "./support/clients.ts";
 import { eventually } from "./support/eventually.ts";
-import { get, type Pod } from "./support/kubernetes.ts";
+import { get, isReady, kubectl, type Pod } from "./support/kubernetes.ts";
 import { launch, launchUntil } from "./support/launcher.ts";
 import {
   hosts,
@@ -14,8 +16,10 @@ import {
   replicaStreams,
   sql,
 } from "./support/postgresql.ts";
+import { killTree } from "./support/processes.ts";
+import { redisPods } from "./support/redis.ts";
 import { session } from "./support/session.ts";
-import { configure, pulumi } from "./support/stack.ts";
+import { configure, pulumi, pulumiCommand } from "./support/stack.ts";
 import { startWriter } from "./support/writer.ts";
 
 let configuration: string;
@@ -47,6 +51,29 @@ test("while npm start waits, it tells an image that cannot be pulled, with pod a
     await launch(["start"]);
   }
   expect((await poolers()).map(({ metadata }) => metadata.uid)).toEqual([old?.metadata.uid]);
+});
+
+test("plain Pulumi tells a wrong image too; when it is killed, the next update repairs what its state does not know", async () => {
+  await configure("images.redis", "local.bana/pypi-redis:none");
+  const { command, args, options } = pulumiCommand(["up", "--yes", "--skip-preview"]);
+  const update = spawn(command, args, { cwd: options.cwd, env: options.env, stdio: ["ignore", "pipe", "ignore"] });
+  const ended = once(update, "close");
+  let printed = "";
+  update.stdout.on("data", (chunk: Buffer) => (printed += chunk.toString()));
+  try {
+    await eventually(() => printed.includes("pod nx-broker/nx-redis-2 cannot start: image"), { timeout: 300 });
+  } finally {
+    if (update.pid !== undefined) killTree(update.pid);
+    await ended;
+    restoreConfiguration();
+    await pulumi("cancel", "--yes");
+  }
+  const job = ["job/nx-redis-cluster-init", "--namespace=nx-broker"];
+  await kubectl(["delete", ...job]);
+  await pulumi("up", "--yes", "--skip-preview");
+  expect((await redisPods()).map(isReady)).toEqual([true, true, true]);
+  expect(await kubectl(["get", ...job, "--output=jsonpath={.status.succeeded}"])).toBe("1");
+  await pulumi("preview", "--expect-no-changes");
 });
 
 describe("PostgreSQL's servers change one after the other while a client writes", () => {

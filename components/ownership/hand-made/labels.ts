@@ -21,6 +21,31 @@ const added = (path: string, labels: Labels): PatchOperation[] =>
     value,
   }));
 
+/** Why the pods cannot get their labels: nobody can change a selector. Undefined if they can. */
+export async function refusalOfSelectors(
+  api: ClusterApi,
+  successions: readonly Succession[],
+): Promise<string | undefined> {
+  const problems: string[] = [];
+  for (const { former, labels } of successions.filter((each) => !isOfDataLayer(each.former.metadata.labels))) {
+    const sets = former.kind === "Deployment" ? await ownedBy(api, former, "apps/v1", "ReplicaSet") : [];
+    const [problem] = [former, ...sets].flatMap(({ spec }) => {
+      const { matchLabels = {} } = (spec as { selector: { matchLabels?: Labels } }).selector;
+      const keys = Object.keys(matchLabels).filter((key) => key in labels && labels[key] !== matchLabels[key]);
+      return keys.length === 0 ? [] : keys.join(", ");
+    });
+    if (problem !== undefined)
+      problems.push(`${former.kind} ${former.metadata.namespace ?? ""}/${former.metadata.name}: ${problem}`);
+  }
+  if (problems.length === 0) return undefined;
+  return [
+    "Servers select their pods by labels to which this program gives other values. Nothing was changed. Remove these labels " +
+      "from all selectors of your manifests. Delete the StatefulSets with `--cascade=orphan`, which leaves their pods running, " +
+      "and the Deployments without it; then apply the manifests again:",
+    ...problems,
+  ].join("\n  - ");
+}
+
 /**
  * Labels the pods, and the templates of the pods that replace them until the takeover ends, which may be days later if it is
  * interrupted. Nothing restarts.

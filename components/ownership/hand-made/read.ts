@@ -1,9 +1,10 @@
 /** Looks into the servers of a layer that somebody made by hand, before this program replaces them. */
 import type { ClusterApi, ObjectReference } from "../../cluster/api.ts";
 import { NoAnswer, type Place } from "../../cluster/exec.ts";
-import { describePlaces, passwordsIn } from "../passwords.ts";
+import { describePlaces, findPasswords, usedPassword } from "../passwords.ts";
 import { ForeignDataLayer } from "../refusal.ts";
 import type { HandMade } from "./facts.ts";
+import { checkPrimary } from "./postgresql.ts";
 import { foreignServers, placeIn, type Server } from "./servers.ts";
 
 export interface Expected {
@@ -13,6 +14,8 @@ export interface Expected {
   readonly kafkaUser: string;
   /** Replication slot of the new connector, which may be the old one's. */
   readonly captureSlot: string;
+  /** Of PostgreSQL. */
+  readonly maxConnections: number;
 }
 
 /** Files by which this program's servers find the data of their predecessors, from the root of the volume `data`. */
@@ -59,17 +62,24 @@ export async function readHandMade(api: ClusterApi, expected: Expected): Promise
       problems.push(`${name}: it runs in a StatefulSet, and the settings give it to an operator. ${otherWay}`);
     }
   }
-  const passwords = await passwordsIn(api);
-  for (const [name, login] of Object.entries(logins)) {
-    if (!servers.has(name) || passwords(login) !== undefined) continue;
-    problems.push(`${name}: nobody knows the applications' password. Add it as ${describePlaces(login)}`);
+  const passwords = await findPasswords(api);
+  for (const [name, login] of Object.entries(logins).filter(([server]) => servers.has(server))) {
+    const { ofApplications } = passwords(login);
+    const used = usedPassword(passwords(login));
+    if (used === undefined) {
+      problems.push(`${name}: nobody knows the applications' password. Add it as ${describePlaces(login)}`);
+    } else if (ofApplications !== undefined && ofApplications !== used) {
+      problems.push(`${name}: the applications' password has two values. Correct ${describePlaces(login)}`);
+    }
   }
+  const primary = servers.get("nx-postgresql-primary");
   const kafka = servers.get("nx-kafka");
   const debezium = servers.get("nx-debezium");
   const [kafkaCluster, kafkaUsers, slots] = await Promise.all([
     kafka && orProblem("nx-kafka", clusterOf(kafka, look)),
     kafka && orProblem("nx-kafka", usersOf(kafka, look, expected.kafkaUser)),
     debezium && orProblem("nx-debezium", slotsOf(debezium, api, look)),
+    primary && orProblem("nx-postgresql-primary", checkPrimary(api, primary, expected.maxConnections)),
     ...Object.entries(dataFiles).map(([name, files]) => {
       const server = servers.get(name);
       return server && orProblem(name, checkData(server, files, look));

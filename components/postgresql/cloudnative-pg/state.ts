@@ -4,10 +4,15 @@ import { hibernation } from "./clusters.ts";
 export interface ClusterState {
   readonly metadata?: {
     readonly name?: string;
+    readonly namespace?: string;
     readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;
   };
-  readonly spec?: { readonly instances?: number; readonly storage?: { readonly size?: string } };
+  readonly spec?: {
+    readonly instances?: number;
+    readonly imageName?: string;
+    readonly storage?: { readonly size?: string };
+  };
   readonly status?: {
     readonly phase?: string;
     readonly phaseReason?: string;

@@ -78,6 +78,11 @@ export function describeStack(stack: string): void {
       );
     });
 
+    test("refuses a second layer", async () => {
+      const { DataLayer } = await import("../../../components/data-layer.ts");
+      expect(() => new DataLayer("second", {} as never)).toThrow("A stack can have one DataLayer");
+    });
+
     test("gives every Kubernetes object a fixed name", () => {
       const nameless = resources.filter(
         ({ type, inputs }) =>

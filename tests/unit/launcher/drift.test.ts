@@ -98,6 +98,22 @@ test("lists are compared item by item, or as a whole if their length differs", a
   expect(await drift(policy, narrow)).toEqual(["NetworkPolicy shop/web: spec.podSelector has changed"]);
 });
 
+test("what somebody adds to a selector or to a policy counts", async () => {
+  const service = resource("Service", { spec: { selector: { name: "web" } } });
+  expect(await drift(service, { spec: { selector: { name: "web", app: "web" } } })).toEqual([
+    "Service shop/web: spec.selector has more than the stack declares",
+  ]);
+  const denial = resource("NetworkPolicy", { spec: { podSelector: {} } });
+  expect(await drift(denial, { spec: { podSelector: {}, ingress: [{}] } })).toEqual([
+    "NetworkPolicy shop/web: spec.ingress has more than the stack declares",
+  ]);
+});
+
+test("the number of pods that is left to an autoscaler does not count", async () => {
+  const scaled = { ...deployment, ignoreChanges: ["spec.replicas"] };
+  expect(await drift(scaled, { spec: { replicas: 4, template: { cpu: "1" } } })).toEqual([]);
+});
+
 test("a Secret's values are compared, and never shown", async () => {
   const recorded = { data: secret({ password: "aHVudGVyMg==" }) };
   for (const inputs of [{ stringData: secret({ password: "hunter2" }) }, recorded]) {

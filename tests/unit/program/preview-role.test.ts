@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
 import { describeRights, rightFor } from "../../../components/cluster/rights.ts";
+import { observeObjects } from "../../../components/kubernetes/repairs.ts";
 import { withRunningStrimzi } from "../../../components/operators/running-version.ts";
 import { liveClusters } from "../../../components/postgresql/cloudnative-pg/live-clusters.ts";
 import { withApiServer } from "../../../components/preflight/api-server.ts";
@@ -67,6 +68,7 @@ test.each([
   });
   await withApiServer(cluster, production);
   await withRunningStrimzi(cluster, production);
+  await observeObjects(cluster);
   await findingsIn(cluster, production, planned);
   if (status === 404) await liveClusters(cluster, production.postgresql);
   expect(requests.length).toBeGreaterThan(15);

@@ -2,7 +2,7 @@ import { describe, expect, test } from "@jest/globals";
 import type { ClusterApi, LiveObject } from "../../../components/cluster/api.ts";
 import { commonLabels } from "../../../components/contract/names.ts";
 import { stepFor, table } from "../../../components/ownership/takeover-plan.ts";
-import { passwordsIn } from "../../../components/ownership/passwords.ts";
+import { findPasswords, usedPassword } from "../../../components/ownership/passwords.ts";
 
 const object = (kind: string, fields: object = {}, labels: Readonly<Record<string, string>> = {}): LiveObject => ({
   apiVersion: "v1",
@@ -50,8 +50,14 @@ describe("a takeover", () => {
         Object.entries(texts).map(([key, text]) => [key, Buffer.from(text).toString("base64")] as const),
       ),
     }));
-    const list = (_: unknown, namespace: string) => Promise.resolve(namespace === "nx-broker" ? items : []);
-    const password = await passwordsIn({ list } as unknown as ClusterApi);
+    const list = (_: unknown, namespace: string) =>
+      Promise.resolve(
+        items.filter(
+          ({ metadata }) => namespace === (metadata.name === "nx-redis-secret" ? "nx-broker" : "nx-backend"),
+        ),
+      );
+    const found = await findPasswords({ list } as unknown as ClusterApi);
+    const password = (resource: string) => usedPassword(found(resource));
     expect(password("nx-redis-password")).toBe("a#/&:@ %\"'");
     expect(password("nx-kafka-user-nx.staging-password")).toBe("b");
     expect(password("nx-kafka-user-nx.debezium-password")).toBeUndefined();

@@ -1,0 +1,64 @@
+/** Signs that an object is not as Pulumi's state says, although a comparison of the declared fields may find nothing. */
+import type { LiveObject } from "../cluster/api.ts";
+
+/** The fields that tell it, of objects of several kinds. */
+export interface Observed {
+  readonly metadata?: Partial<LiveObject["metadata"]>;
+  readonly spec?: {
+    readonly imageName?: string;
+    readonly instances?: number;
+    readonly scaleTargetRef?: { readonly kind: string; readonly name: string };
+  };
+  readonly status?: {
+    readonly currentRevision?: string;
+    readonly updateRevision?: string;
+    readonly succeeded?: number;
+    readonly readyInstances?: number;
+    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly reason?: string }[];
+  };
+}
+
+const unfinished = "has not finished its last rollout";
+
+/** What is wrong with an object, as the end of a sentence; undefined if nothing is. */
+export function reasonToRepair(kind: string, live: Observed, declared: Observed): string | undefined {
+  const { spec = {}, status = {} } = live;
+  switch (kind) {
+    case "Service":
+      return changeByOthers(live, ["selector"]);
+    case "NetworkPolicy":
+      return changeByOthers(live, ["podSelector", "policyTypes", "ingress", "egress"]);
+    case "Job":
+      return status.succeeded ? undefined : "has not completed";
+    case "StatefulSet":
+      return status.currentRevision === status.updateRevision ? undefined : unfinished;
+    case "Deployment": {
+      // No update waits for it, so that its rollout may outlast one.
+      if (declared.metadata?.annotations?.["pulumi.com/skipAwait"] === "true") return undefined;
+      const { reason = "" } = status.conditions?.find(({ type }) => type === "Progressing") ?? {};
+      return ["", "NewReplicaSetAvailable", "DeploymentPaused", "DeploymentResumed"].includes(reason)
+        ? undefined
+        : unfinished;
+    }
+    case "Cluster": {
+      const isWhole = (status.readyInstances ?? 0) >= (spec.instances ?? 0);
+      return isWhole || spec.imageName === declared.spec?.imageName
+        ? undefined
+        : `has the image ${spec.imageName ?? ""}`;
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Each of these fields is atomic: whoever changes a part of it becomes its only manager. */
+function changeByOthers({ metadata }: Observed, fields: readonly string[]): string | undefined {
+  for (const field of fields) {
+    const managers = (metadata?.managedFields ?? [])
+      .filter(({ fieldsV1 }) => `f:${field}` in (fieldsV1?.["f:spec"] ?? {}))
+      .map(({ manager = "" }) => manager);
+    const isOurs = managers.length === 0 || managers.some((manager) => manager.startsWith("pulumi"));
+    if (!isOurs) return `has spec.${field} from ${managers.join(" and ")}`;
+  }
+  return undefined;
+}

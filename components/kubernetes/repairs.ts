@@ -1,0 +1,75 @@
+/**
+ * Pulumi updates an object only if the program differs from the state. An interrupted update leaves objects that differ from both,
+ * and a refresh does not see what others add to a selector. An annotation makes Pulumi apply such an object again.
+ */
+import * as pulumi from "@pulumi/pulumi";
+import type { ClusterApi, List, ObjectReference } from "../cluster/api.ts";
+import { until } from "../cluster/until.ts";
+import { log } from "../contract/messages.ts";
+import { isOfDataLayer } from "../contract/names.ts";
+import { reasonToRepair, type Observed } from "./damage.ts";
+
+/** When the object was last applied again. The program repeats the cluster's value, or the next update would remove it. */
+const stamp = "bana.data/repaired";
+
+const ofLayer = "labelSelector=app.kubernetes.io/part-of%3Dbana-data-layer";
+
+const lists = {
+  Service: `/api/v1/services?${ofLayer}`,
+  NetworkPolicy: `/apis/networking.k8s.io/v1/networkpolicies?${ofLayer}`,
+  StatefulSet: `/apis/apps/v1/statefulsets?${ofLayer}`,
+  Deployment: `/apis/apps/v1/deployments?${ofLayer}`,
+  Job: `/apis/batch/v1/jobs?${ofLayer}`,
+  HorizontalPodAutoscaler: "/apis/autoscaling/v2/namespaces/nx-persistent/horizontalpodautoscalers",
+};
+
+/** The objects of a running layer by kind, without the kinds that the user may not read. */
+export type ObservedObjects = Readonly<Record<string, readonly Observed[] | undefined>>;
+
+export async function observeObjects(api: ClusterApi): Promise<ObservedObjects> {
+  const read = async ([kind, path]: [string, string]) =>
+    [kind, (await api.lookUp<List<Observed>>(path)).object?.items] as const;
+  return Object.fromEntries(await Promise.all(Object.entries(lists).map(read)));
+}
+
+type Declared = Observed & { readonly kind?: string };
+
+/** Makes the update apply again what is not as the state says. */
+export function repairs(observed: ObservedObjects, api: ClusterApi): pulumi.ResourceTransformation {
+  const now = new Date().toISOString();
+  // The state does not know a Job whose creation was interrupted, and the API server refuses another template for it.
+  const deleteFormer = new pulumi.ResourceHook("delete-unfinished-job", async ({ newInputs }) => {
+    await api.delete(newInputs as ObjectReference, "Background");
+    await until(() => api.read(newInputs as ObjectReference), { timeoutMs: 60_000 });
+  });
+  return ({ props, opts }) => {
+    const declared = props as Declared;
+    const { kind = "", metadata: { name, namespace, labels, annotations } = {} } = declared;
+    const objects = observed[kind];
+    if (objects === undefined || !isOfDataLayer(labels)) return undefined;
+    const live = objects.find(({ metadata }) => metadata?.name === name && metadata?.namespace === namespace);
+    const reason = live && reasonToRepair(kind, live, declared);
+    if (reason !== undefined) void log.info(`${kind} ${namespace ?? ""}/${name ?? ""} ${reason}: an update repairs it`);
+    const runsAgain = kind === "Job" && (live === undefined || reason !== undefined);
+    const time = reason !== undefined || runsAgain ? now : live?.metadata?.annotations?.[stamp];
+    if (time === undefined) return undefined;
+    const metadata = {
+      ...declared.metadata,
+      annotations: { ...annotations, [stamp]: time, "pulumi.com/patchForce": "true" },
+    };
+    const replaced = { replaceOnChanges: ["metadata.annotations"], hooks: { beforeCreate: [deleteFormer] } };
+    return { props: { ...props, metadata }, opts: runsAgain ? pulumi.mergeOptions(opts, replaced) : opts };
+  };
+}
+
+/** The number of a Deployment's pods is its autoscaler's, if somebody has given it one. */
+export const leaveToAutoscalers =
+  ({ HorizontalPodAutoscaler: autoscalers = [] }: ObservedObjects): pulumi.ResourceTransformation =>
+  ({ props, opts }) => {
+    const { kind, metadata: own } = props as Declared;
+    const isScaled = autoscalers.some(({ metadata, spec: { scaleTargetRef: target } = {} }) => {
+      return target?.kind === "Deployment" && target.name === own?.name && metadata?.namespace === own?.namespace;
+    });
+    if (kind !== "Deployment" || !isScaled) return undefined;
+    return { props, opts: pulumi.mergeOptions(opts, { ignoreChanges: ["spec.replicas"] }) };
+  };

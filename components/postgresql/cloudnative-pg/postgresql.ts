@@ -212,7 +212,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       },
       customTimeouts: { delete: "10m" },
     });
-    const whenReady = ready(cluster);
+    const whenReady = ready({ parent: this, dependsOn: [cluster] });
     // A server that is away must not hold up changes of what uses the cluster.
     return { cluster, ready: isKept ? cluster : whenReady };
   }

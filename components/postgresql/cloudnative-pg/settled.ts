@@ -9,6 +9,7 @@ import { causesOf } from "./causes.ts";
 import { clusterName, namespace } from "./names.ts";
 import { Progress, stageOf } from "./progress.ts";
 import { hasNoData, pendingWork, phases, type ClusterState } from "./state.ts";
+import { replaceUnpulled } from "./unpulled.ts";
 import { enlargeClaims } from "./volumes.ts";
 
 const MINUTE_MS = 60 * 1000;
@@ -38,6 +39,7 @@ export async function untilSettled(api: ClusterApi, name: string, waiting: Waiti
   const causes = causesOf(api, name);
   const progress = new Progress(Date.now());
   let [last, hasGrown, calm] = ["", false, 0];
+  let unpulledSince: number | undefined;
   await until(async () => {
     const cluster = await api.read<ClusterState>({ apiVersion, kind: "Cluster", metadata: { namespace, name } });
     if (cluster === undefined) throw failed(name, "somebody has deleted it", "Make it again: `pulumi up --refresh`");
@@ -50,6 +52,12 @@ export async function untilSettled(api: ClusterApi, name: string, waiting: Waiti
     const { phase } = cluster.status ?? {};
     const size = cluster.spec?.storage?.size ?? "";
     if (phase === phases.full && (await enlargeClaims(api, name, size))) hasGrown = true;
+    const unpulled = await replaceUnpulled(api, name, cluster.spec?.imageName);
+    unpulledSince = unpulled === undefined ? undefined : (unpulledSince ?? Date.now());
+    if (unpulled !== undefined && Date.now() - (unpulledSince ?? 0) > 2 * waiting.hopelessMs) {
+      const fix = `Correct it: ${setCommand("images.cloudNativePgPostgresql", "IMAGE")}, then \`pulumi up\``;
+      throw failed(name, unpulled, `Change events wait for this server. ${fix}`);
+    }
     if (pending !== last) void log.info(`waiting for PostgreSQL cluster ${name}: ${pending}`);
     last = pending;
     progress.note(Date.now(), stageOf(cluster), await causes.isWorking());
@@ -92,28 +100,37 @@ function wayOut(name: string, cluster: ClusterState): string {
  */
 export function settling(name: string, api: ClusterApi, live: ClusterState | undefined) {
   let hasWaited = false;
-  const hook = new pulumi.ResourceHook(`${name}-until-settled`, () => {
+  const afterChange = new pulumi.ResourceHook(`${name}-until-settled`, () => {
     hasWaited = true;
     return untilSettled(api, name, changed);
   });
+  const withoutChange = new pulumi.ResourceHook(`${name}-until-ready`, async () => {
+    if (!hasWaited) await untilSettled(api, name, unchanged);
+  });
   return {
-    hooks: { afterCreate: [hook], afterUpdate: [hook] },
+    hooks: { afterCreate: [afterChange], afterUpdate: [afterChange] },
     /**
-     * Pulumi calls no hook if nothing changes, and does not remember that an earlier wait failed or was interrupted.
+     * Pulumi calls no hook if nothing changes, and does not remember that an earlier wait failed or was interrupted. So a value in
+     * the state changes while the cluster is not ready. The program cannot wait by itself: `pulumi destroy` runs it too.
      *
-     * @returns the cluster, when it is ready
+     * @returns what is registered when the cluster is ready
      */
-    ready: (cluster: pulumi.CustomResource): pulumi.Input<pulumi.Resource> => {
-      if (!pulumi.runtime.isDryRun()) {
-        return cluster.id.apply(async () => {
-          if (!hasWaited) await untilSettled(api, name, unchanged);
-          return cluster;
-        });
-      }
+    ready: (opts: pulumi.CustomResourceOptions): pulumi.Resource => {
       const pending = live && pendingWork(live);
-      if (pending === undefined) return cluster;
-      void log.warn(`PostgreSQL cluster ${name}: ${pending}. An update waits until it is ready. ${updateMarker}`);
-      return cluster;
+      const isPreview = pulumi.runtime.isDryRun();
+      if (isPreview && pending !== undefined) {
+        void log.warn(`PostgreSQL cluster ${name}: ${pending}. An update waits until it is ready. ${updateMarker}`);
+      }
+      const waits = !isPreview && (live === undefined || pending !== undefined);
+      return new pulumi.Stash(
+        `${name}-awaited`,
+        { input: new Date().toISOString() },
+        {
+          ...opts,
+          ignoreChanges: waits ? [] : ["input"],
+          hooks: { afterCreate: [withoutChange], afterUpdate: [withoutChange] },
+        },
+      );
     },
   };
 }

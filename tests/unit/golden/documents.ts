@@ -49,7 +49,10 @@ function readable(value: unknown): unknown {
 /** @throws Error if two resources of a component have the same kind, namespace and name */
 export function componentsOf(resources: readonly Planned[]): Components {
   const components: Record<string, Record<string, unknown>> = {};
-  for (const resource of [...resources].sort((a, b) => (title(a) < title(b) ? -1 : 1))) {
+  // A stash has the time of an update.
+  for (const resource of resources
+    .filter(({ type }) => type !== "pulumi:index:Stash")
+    .sort((a, b) => (title(a) < title(b) ? -1 : 1))) {
     const component = (components[resource.component] ??= {});
     if (title(resource) in component) throw new Error(`two resources are ${title(resource)}`);
     component[title(resource)] = (resource.type.endsWith(":NetworkPolicy") ? policyLines : readable)(resource.inputs);

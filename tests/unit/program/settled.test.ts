@@ -47,7 +47,7 @@ function answerTo(resource: string): unknown {
       // The operator goes on when its volumes are large enough.
       return claims.some(({ spec }) => spec.resources.requests.storage === "2Gi")
         ? { spec: { instances: 3, storage: { size: "4Gi" } }, status: { phase: "Not enough disk space" } }
-        : { spec: { instances: 3, storage: { size: "4Gi" } }, status };
+        : { spec: { instances: 3, imageName: "registry/postgresql:17.2", storage: { size: "4Gi" } }, status };
     case "": {
       const kinds = ["Cluster", "Job", "Pod", "PersistentVolumeClaim"];
       return { resources: kinds.map((kind) => ({ kind, name: `${kind.toLowerCase()}s`, namespaced: true })) };
@@ -69,6 +69,7 @@ beforeAll(async () => {
     let body = "";
     request.on("data", (chunk: Buffer) => (body += chunk.toString()));
     request.on("end", () => {
+      if (request.method === "DELETE") pods = [];
       if (request.method === "PATCH") {
         const claim = claims.find(({ metadata }) => metadata.name === name);
         const [{ value }] = JSON.parse(body) as [{ value: string }];
@@ -143,6 +144,30 @@ test("a server that cannot start ends the wait with the reason of its pod", asyn
   pods = [{ metadata: { name: "nx-postgresql-b-2" }, status: { phase: "Pending", conditions } }];
   expect(await problem()).toContain(`pod nx-postgresql-b-2: ${message}`);
 });
+
+/** A cluster that is whole when the pod with this image is gone. */
+function cannotPull(image: string): void {
+  const state = { waiting: { reason: "ImagePullBackOff", message: "not found" } };
+  const containers = [{ name: "postgres", image, state }];
+  const metadata = { namespace: "nx-persistent", name: "nx-postgresql-b-2" };
+  pods = [{ metadata, spec: { containers }, status: { containerStatuses: containers } }];
+  operate = () => (status = { ...status, readyInstances: 3 - pods.length });
+}
+
+test("a server that cannot pull a former image is replaced", async () => {
+  cannotPull("registry/postgresql:17.99");
+  expect(await problem()).toBe("");
+});
+
+test.each(["registry/postgresql:17.2", "mirror/postgresql:17.2"])(
+  "one that cannot pull %s ends the wait, and stays",
+  async (image) => {
+    cannotPull(image);
+    const patient = [...settled.slice(0, 2), '{"calmPolls":2,"patienceMs":600000,"hopelessMs":100,"pollMs":10}'];
+    expect(await problem(patient)).toMatch(/cannot start: .*not found\n.*images.cloudNativePgPostgresql IMAGE/);
+    expect(pods).toHaveLength(1);
+  },
+);
 
 const ago = (minutes: number) => new Date(Date.now() - minutes * 60_000).toISOString();
 

@@ -10,8 +10,10 @@ import { checkRemovals } from "../operators/removal.ts";
 import { checkRequirements } from "../operators/requirements.ts";
 import { checkInstalls } from "../operators/second-install.ts";
 import { checkApiServer, checkCilium } from "./api-server.ts";
+import { checkCapture } from "./capture.ts";
 import { checkCloudNativePgVersion } from "./cloudnative-pg-version.ts";
 import { checkDns } from "./dns.ts";
+import { checkKafkaRetention } from "./kafka-retention.ts";
 import { checkLimits } from "./limits.ts";
 import { checkMonitoring } from "./monitoring.ts";
 import { checkNodes } from "./nodes.ts";
@@ -36,6 +38,8 @@ const checks: readonly Check[] = [
   checkStorage,
   checkPostgresqlVersion,
   checkSingleServer,
+  checkCapture,
+  checkKafkaRetention,
   checkApiServer,
   checkCilium,
   checkDns,

@@ -38,6 +38,14 @@ export const setCommand = (path: string | Path, value: string | number, option =
   return `\`pulumi config set ${option} ${shellWord(settingAt(path))} ${text.startsWith("-") ? "-- " : ""}${shellWord(text)}\``;
 };
 
+/** The command that adds values to a list, which has `length` items. */
+export function appendCommand(list: string, length: number, values: readonly string[]): string {
+  const items = values.map(
+    (value, index) => `--plaintext ${shellWord(`${settingAt(list)}[${length + index}]=${value}`)}`,
+  );
+  return `\`pulumi config set-all --path ${items.join(" ")}\``;
+}
+
 /** The command that removes a setting. */
 export const removeCommand = (path: string | Path): string =>
   `\`pulumi config rm --path ${shellWord(settingAt(path))}\``;

@@ -17,8 +17,14 @@ export const debezium = z
     capture: z
       .array(captured)
       .min(1)
-      .describe("Schemas, with all their present and future tables, and tables (`SCHEMA.TABLE`) to capture")
+      .describe(
+        "Schemas, with all their present and future tables, and tables (`SCHEMA.TABLE`) to capture. A list of your own replaces the default one",
+      )
       .default(schemas),
+    stopCapturing: z
+      .array(captured)
+      .describe("Schemas and tables that may leave `capture`. An update that would stop capturing any other is refused")
+      .default([]),
     topicPrefix: z
       .string()
       .regex(

@@ -1,19 +1,27 @@
 import type { V1Job } from "@kubernetes/client-node";
 import { appendCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
+import { kindOf, type PlannedResource } from "../capacity/workload.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { refused, warning, type Finding } from "../cluster/finding.ts";
-import { captureInit } from "../debezium/capture/endpoint.ts";
-import { job } from "../debezium/capture/pods.ts";
+import { liveObject } from "./live.ts";
 
 /** Whether a list of `debezium.capture` has a schema or table, or the table's schema. */
 const covers = (list: readonly string[], name: string) => list.some((each) => `${name}.`.startsWith(`${each}.`));
 
+/** What a Job prepares the database to capture; undefined for a Job with other work. */
+const capturedBy = (job: V1Job | undefined) =>
+  job?.spec?.template.spec?.containers[0]?.env?.find(({ name }) => name === "CAPTURED")?.value?.split(" ");
+
 /** Compares `debezium.capture` with what is captured now. A list in the stack's configuration replaces the default one. */
-export async function checkCapture(cluster: ClusterApi, { debezium }: Settings): Promise<readonly Finding[]> {
-  const { object } = await cluster.lookUp<V1Job>(`/apis/batch/v1/namespaces/${captureInit.namespace}/jobs/${job}`);
-  const variables = object?.spec?.template.spec?.containers[0]?.env;
-  const before = variables?.find(({ name }) => name === "CAPTURED")?.value?.split(" ");
+export async function checkCapture(
+  cluster: ClusterApi,
+  { debezium }: Settings,
+  planned: readonly PlannedResource[],
+): Promise<readonly Finding[]> {
+  const job = planned.find((each) => kindOf(each) === "Job" && capturedBy(each.inputs));
+  const object: V1Job | undefined = job && (await liveObject(cluster, job)).object;
+  const before = capturedBy(object);
   // A Job that failed, as for a mistyped schema, has changed nothing.
   if (before === undefined || !object?.status?.succeeded) return [];
   const { capture, stopCapturing } = debezium;

@@ -4,10 +4,11 @@ import { findings, matching, named } from "./preflight.ts";
 describe("debezium.capture", () => {
   const job = (captured: string, succeeded = 1) =>
     named("batch/v1", "Job", "nx-persistent/nx-postgresql-cdc-init", {
-      spec: { template: { spec: { containers: [{ env: [{ name: "CAPTURED", value: captured }] }] } } },
+      spec: { template: { spec: { containers: [{ name: "init", env: [{ name: "CAPTURED", value: captured }] }] } } },
       status: { succeeded },
     });
-  const changed = (before: string, debezium: object) => findings({ has: [job(before)], settings: { debezium } });
+  const changed = (before: string, debezium: object, succeeded?: number) =>
+    findings({ has: [job(before, succeeded)], plans: [job("any")], settings: { debezium } });
 
   test("may not lose a schema or a table by the way", async () => {
     expect(await changed("sale public.users", { capture: ["crm", "sale.orders", "public"] })).toEqual(
@@ -17,7 +18,7 @@ describe("debezium.capture", () => {
 
   test("loses what stopCapturing names, and what a failed Job has not begun to capture", async () => {
     expect(await changed("sale crm.notes", { capture: ["sale"], stopCapturing: ["crm"] })).toEqual([]);
-    expect(await findings({ has: [job("sale salle", 0)], settings: { debezium: { capture: ["sale"] } } })).toEqual([]);
+    expect(await changed("sale salle", { capture: ["sale"] }, 0)).toEqual([]);
   });
 
   test("tells that the rows of an added schema get no events", async () => {

@@ -61,9 +61,12 @@ beforeAll(async () => {
   const setUp = sections.map((files) => files.filter(({ file }) => /^migrat.*\.mjs$|^kafkajs/.test(file)));
   await pod.run(["run", JSON.stringify(setUp)], { timeout: 120 });
   clients = startPageClients(application);
-  await eventually(() => {
-    for (const client of clients) works(client, 0);
-  });
+  await eventually(
+    () => {
+      for (const client of clients) works(client, 0);
+    },
+    { timeout: patience },
+  );
   const typesense = typesenseNode(await typesenseLeader());
   const servers = [...(await poolers()), await redisMaster(), await kafkaLeader(), typesense];
   lost = await Promise.all(servers.map((server) => get<Pod>("pod", server)));

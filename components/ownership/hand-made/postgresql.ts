@@ -1,6 +1,7 @@
 /** Asks a primary that somebody made by hand whether this program's server can take its place. */
 import type { ClusterApi } from "../../cluster/api.ts";
 import { NoAnswer } from "../../cluster/exec.ts";
+import { log } from "../../contract/messages.ts";
 import { psql } from "../../contract/psql.ts";
 import { setCommand } from "../../settings/commands.ts";
 import { placeIn, type Server } from "./servers.ts";
@@ -20,7 +21,11 @@ export async function checkPrimary(api: ClusterApi, primary: Server, maxConnecti
     if (/role "postgres" (does not exist|is not permitted)/.test(String(error))) {
       throw noSuperuser(`${String(error).includes("exist") ? "create" : "alter"} role postgres superuser login`);
     }
-    // It asks for a password in its own pod too, which the new server will not.
+    // For example, it asks for a password in its own pod too, which the new server will not.
+    void log.warn(
+      `The PostgreSQL primary could not be asked (${String(error)}). Before the takeover, see that it has a superuser ` +
+        `postgres, and that it allows no more than ${maxConnections} connections (postgresql.maxConnections).`,
+    );
     return "";
   });
   const [isSuperuser, limit] = answer.trim().split("|");

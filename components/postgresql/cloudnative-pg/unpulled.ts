@@ -3,8 +3,14 @@ import { containerProblems, isImageProblem, problemLine, type PodStatus } from "
 import { log } from "../../contract/messages.ts";
 import { namespace, partsOf } from "./names.ts";
 
-interface ServerPod extends PodStatus {
-  readonly spec?: { readonly containers: readonly { readonly name: string; readonly image?: string }[] };
+type ServerPod = PodStatus & { readonly metadata: { readonly annotations?: Readonly<Record<string, string>> } };
+
+/** The image that the operator asked for. The pod's own may differ: a webhook may have put a mirror in its place. */
+function requestedImage({ metadata }: ServerPod): string | undefined {
+  const spec = JSON.parse(metadata.annotations?.["cnpg.io/podSpec"] ?? "{}") as {
+    readonly containers?: readonly { readonly name: string; readonly image?: string }[];
+  };
+  return spec.containers?.find(({ name }) => name === "postgres")?.image;
 }
 
 /**
@@ -21,10 +27,9 @@ export async function replaceUnpulled(
   let problemOfDeclared: string | undefined;
   for (const pod of await api.pods<ServerPod>(namespace, partsOf(cluster))) {
     const problem = containerProblems([pod]).find((each) => isImageProblem(each) && each.container === "postgres");
-    const image = pod.spec?.containers.find(({ name }) => name === "postgres")?.image;
-    if (problem === undefined || image === undefined || declared === undefined) continue;
-    // A webhook may have put a mirror before the image.
-    if (image.endsWith(declared.replace(/^.*\//, "/")) || image === declared) problemOfDeclared = problemLine(problem);
+    if (problem === undefined || declared === undefined) continue;
+    const image = requestedImage(pod) ?? declared;
+    if (image === declared) problemOfDeclared = problemLine(problem);
     else {
       void log.info(`deleting pod ${pod.metadata.name}, which cannot pull the former image ${image}`);
       await api.delete({ apiVersion: "v1", kind: "Pod", metadata: pod.metadata }, "Background");

@@ -1,5 +1,6 @@
-import { expect, test } from "@jest/globals";
+import { expect, jest, test } from "@jest/globals";
 import type { ClusterApi } from "../../../components/cluster/api.ts";
+import { log } from "../../../components/contract/messages.ts";
 import { warningOfFormerTools } from "../../../components/ownership/hand-made/former-tools.ts";
 import { refusalOfSelectors } from "../../../components/ownership/hand-made/labels.ts";
 import { readHandMade } from "../../../components/ownership/hand-made/read.ts";
@@ -35,12 +36,18 @@ async function refusal(psql: string | Error, ...others: readonly TestObject[]): 
 
 test.each([
   ["t|100\n", /^$/],
-  [new Error("fe_sendauth: no password supplied"), /^$/],
   ["t|300\n", /allows 300 connections.*postgresql.maxConnections 300/],
   ["f|100\n", /`alter role postgres superuser login`/],
   [new Error('FATAL:  role "postgres" does not exist'), /`create role postgres superuser login`/],
 ])("a primary that answers %p", async (answer, expected) => {
   expect(await refusal(answer)).toMatch(expected);
+});
+
+test("a primary that cannot be asked is taken over, with a warning that says what was not checked", async () => {
+  const warn = jest.spyOn(log, "warn").mockResolvedValue();
+  expect(await refusal(new Error("fe_sendauth: no password supplied"))).toBe("");
+  expect(warn).toHaveBeenCalledWith(expect.stringMatching(/no password supplied.*superuser postgres.*100 connections/));
+  warn.mockRestore();
 });
 
 test("a password that the applications have with another value is refused, and a copy elsewhere does not count", async () => {

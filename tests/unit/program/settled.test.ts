@@ -146,23 +146,27 @@ test("a server that cannot start ends the wait with the reason of its pod", asyn
 });
 
 /** A cluster that is whole when the pod with this image is gone. */
-function cannotPull(image: string): void {
+function cannotPull(requested: string, image = requested): void {
   const state = { waiting: { reason: "ImagePullBackOff", message: "not found" } };
   const containers = [{ name: "postgres", image, state }];
-  const metadata = { namespace: "nx-persistent", name: "nx-postgresql-b-2" };
+  const annotations = { "cnpg.io/podSpec": JSON.stringify({ containers: [{ name: "postgres", image: requested }] }) };
+  const metadata = { namespace: "nx-persistent", name: "nx-postgresql-b-2", annotations };
   pods = [{ metadata, spec: { containers }, status: { containerStatuses: containers } }];
   operate = () => (status = { ...status, readyInstances: 3 - pods.length });
 }
 
-test("a server that cannot pull a former image is replaced", async () => {
-  cannotPull("registry/postgresql:17.99");
-  expect(await problem()).toBe("");
-});
-
-test.each(["registry/postgresql:17.2", "mirror/postgresql:17.2"])(
-  "one that cannot pull %s ends the wait, and stays",
+test.each(["registry/postgresql:17.99", "regsitry/postgresql:17.2"])(
+  "a server that cannot pull the former image %s is replaced",
   async (image) => {
     cannotPull(image);
+    expect(await problem()).toBe("");
+  },
+);
+
+test.each(["registry/postgresql:17.2", "mirror/postgresql:17.2"])(
+  "one that cannot pull the declared image as %s ends the wait, and stays",
+  async (image) => {
+    cannotPull("registry/postgresql:17.2", image);
     const patient = [...settled.slice(0, 2), '{"calmPolls":2,"patienceMs":600000,"hopelessMs":100,"pollMs":10}'];
     expect(await problem(patient)).toMatch(/cannot start: .*not found\n.*images.cloudNativePgPostgresql IMAGE/);
     expect(pods).toHaveLength(1);

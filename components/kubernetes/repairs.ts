@@ -4,8 +4,8 @@
  */
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi, List, ObjectReference } from "../cluster/api.ts";
-import { until } from "../cluster/until.ts";
-import { log, Refusal } from "../contract/messages.ts";
+import { deleteAndWait } from "../cluster/deletion.ts";
+import { log } from "../contract/messages.ts";
 import { isOfDataLayer } from "../contract/names.ts";
 import { reasonToRepair, type Observed } from "./damage.ts";
 
@@ -39,13 +39,8 @@ export function repairs(observed: ObservedObjects, api: ClusterApi): pulumi.Reso
   const now = new Date().toISOString();
   // The state does not know a Job whose creation was interrupted, and the API server refuses another template for it.
   const deleteFormer = new pulumi.ResourceHook("delete-unfinished-job", async ({ newInputs }) => {
-    const job = newInputs as ObjectReference;
-    await api.delete(job, "Background");
-    if (await until<object>(() => api.read(job), { timeoutMs: 60_000 })) {
-      throw new Refusal(
-        `Job ${job.metadata.name} was deleted, but is still there after a minute: look at its finalizers.`,
-      );
-    }
+    const job = await api.read(newInputs as ObjectReference);
+    if (job !== undefined) await deleteAndWait(api, job, "Background");
   });
   return ({ props, opts }) => {
     const declared = props as Declared;

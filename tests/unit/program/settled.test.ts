@@ -151,7 +151,7 @@ function cannotPull(requested: string, image = requested): void {
   const containers = [{ name: "postgres", image, state }];
   const annotations = { "cnpg.io/podSpec": JSON.stringify({ containers: [{ name: "postgres", image: requested }] }) };
   const metadata = { namespace: "nx-persistent", name: "nx-postgresql-b-2", annotations };
-  pods = [{ metadata, spec: { containers }, status: { containerStatuses: containers } }];
+  pods = [{ metadata, status: { containerStatuses: containers } }];
   operate = () => (status = { ...status, readyInstances: 3 - pods.length });
 }
 

@@ -109,6 +109,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
         service: serviceName,
         port: client,
         credential: credentialFor(this.application),
+        client: { pod: `service/${serviceName}`, container: "kafka" },
         redirectsToNodes: true,
       }),
     ];

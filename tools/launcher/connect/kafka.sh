@@ -1,15 +1,36 @@
 # Arguments: [TOOL ARGUMENT...]. Runs in a Kafka pod: one of Kafka's tools on the inter-broker listener, which requires
 # no password; without arguments, a shell.
 # shellcheck shell=sh
-export PATH="/opt/kafka/bin:$PATH" KAFKA="localhost:$INTERNAL_PORT"
+export PATH="/opt/kafka/bin:$PATH"
 # The broker's logging and JVM options do not suit a tool: the tool shares the container's memory limit with the broker.
 unset KAFKA_LOG4J_OPTS
 export KAFKA_HEAP_OPTS=-Xmx128m KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1" KAFKA_OPTS=
+
+strimzi=/tmp/strimzi.properties
+if [ -f "$strimzi" ]; then
+  # There the listener asks for a certificate. The broker's configuration says where its own is, and does not contain the key.
+  KAFKA=$(sed -n 's|^advertised\.listeners=.*REPLICATION-9091://\([^,]*\).*|\1|p' "$strimzi")
+  export KAFKA KAFKA_CLIENT=/tmp/client.properties LOG_DIR=/tmp
+  {
+    echo security.protocol=SSL
+    sed -n -e '/^config\.providers/p' -e '/\.ssl\.[a-z]*store\./s/^listener\.name\.replication-9091\.//p' "$strimzi"
+  } >"$KAFKA_CLIENT.$$"
+  mv "$KAFKA_CLIENT.$$" "$KAFKA_CLIENT"
+else
+  export KAFKA="localhost:$INTERNAL_PORT" KAFKA_CLIENT=
+fi
+
 if [ $# -eq 0 ]; then
-  # shellcheck disable=SC2016 # printed for the user to type
-  echo 'Kafka'"'"'s tools are on PATH. Example: kafka-topics.sh --bootstrap-server $KAFKA --list' >&2
+  echo "Kafka's tools are on PATH. Example: kafka-topics.sh --bootstrap-server \$KAFKA${KAFKA_CLIENT:+ --command-config \$KAFKA_CLIENT} --list" >&2
   exec sh
 fi
 tool=$1
 shift
+case $tool in
+  kafka-console-consumer.sh) option=--consumer.config ;;
+  kafka-console-producer.sh) option=--producer.config ;;
+  kafka-leader-election.sh) option=--admin.config ;;
+  *) option=--command-config ;;
+esac
+[ -z "$KAFKA_CLIENT" ] || set -- "$option" "$KAFKA_CLIENT" "$@"
 exec "$tool" --bootstrap-server "$KAFKA" "$@"

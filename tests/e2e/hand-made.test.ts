@@ -158,7 +158,10 @@ test("npm run status reports what somebody has changed or deleted, with a comman
   expect((await get<Values>("configmap", files)).data).toEqual(data);
 });
 
-test("the way back puts the hand-made servers on the same volumes", async () => {
+test("the way back puts the hand-made servers on the same volumes, and they serve their data", async () => {
+  const writing = startWriting();
+  await written(writing, 20, 60);
+  await writing.stop();
   const { claims } = await kept();
   const servers = (selector: string) =>
     kubectl(["get", "statefulsets,deployments", "--all-namespaces", `--selector=${selector}`, "--output=name"]);
@@ -166,4 +169,8 @@ test("the way back puts the hand-made servers on the same volumes", async () => 
   await user.type(...commandsOf("docs/existing-layer.md", "Return to it"));
   expect((await servers("app.kubernetes.io/managed-by!=pulumi")).split("\n")).toEqual(expect.arrayContaining(taken));
   expect((await kept()).claims).toEqual(claims);
+  await eventually(async () => expect(await missing(writing.acknowledged)).toEqual(none), {
+    timeout: 300,
+    interval: 5,
+  });
 });

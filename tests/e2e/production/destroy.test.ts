@@ -1,7 +1,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { destroyCompletely } from "../support/destroyed.ts";
+import { eventually } from "../support/eventually.ts";
+import { isWhole, primaryPod } from "../support/production/cluster.ts";
 import { session } from "../support/session.ts";
-import { configure, tryPulumi } from "../support/stack.ts";
+import { configure, pulumi, tryPulumi } from "../support/stack.ts";
 
 let configuration: string;
 
@@ -10,14 +12,25 @@ beforeAll(() => {
 });
 afterAll(() => writeFileSync(session().configFile, configuration));
 
-test("an image of PostgreSQL that does not exist ends the update with the pod and the setting", async () => {
+async function failAtWrongImage(): Promise<void> {
   await configure("images.cloudNativePgPostgresql", "local.bana/none:17.99");
   const { code, stdout } = await tryPulumi(["up", "--yes", "--skip-preview"]);
   expect(code).not.toBe(0);
   expect(stdout).toMatch(
     /is not ready: pod \S+ cannot start: image local.bana\/none:17.99.*images.cloudNativePgPostgresql/s,
   );
+}
+
+test("an image of PostgreSQL that does not exist ends the update with the pod and the setting, and the right one heals it", async () => {
+  const primary = await primaryPod();
+  await failAtWrongImage();
+  writeFileSync(session().configFile, configuration);
+  await pulumi("up", "--yes", "--skip-preview");
+  await eventually(isWhole, { timeout: 180 });
+  expect(await primaryPod()).toEqual(primary);
 });
 
-test("destroy removes all objects, including operators and volumes, although PostgreSQL is not ready", () =>
-  destroyCompletely());
+test("destroy removes all objects, including operators and volumes, although PostgreSQL is not ready", async () => {
+  await failAtWrongImage();
+  await destroyCompletely();
+});

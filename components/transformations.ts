@@ -4,11 +4,12 @@ import type { Settings } from "./settings/index.ts";
 import type { ClusterApi } from "./cluster/api.ts";
 import { applyDomain } from "./kubernetes/dns-domain.ts";
 import { keepFieldsOfOthers } from "./kubernetes/fields-of-others.ts";
+import { endHopelessJobs } from "./kubernetes/hopeless-jobs.ts";
 import { podMakers } from "./kubernetes/pod-makers.ts";
 import { tellPodProblems } from "./kubernetes/pod-problems.ts";
 import { applyPodSettings } from "./kubernetes/pod-settings.ts";
 import { leaveToAutoscalers, repairs, type ObservedObjects } from "./kubernetes/repairs.ts";
-import { hasRollout, untilRolledOut } from "./kubernetes/rollout.ts";
+import { awaitRollouts } from "./kubernetes/rollout.ts";
 
 const withHooks =
   (applies: (type: string) => boolean, hooks: pulumi.ResourceHookBinding): pulumi.ResourceTransformation =>
@@ -28,6 +29,7 @@ export function transformationsOf(
     leaveToAutoscalers(observed),
     withHooks((type) => type.startsWith("kubernetes:"), { beforeUpdate: [keepFieldsOfOthers(api)] }),
     withHooks((type) => podMakers.has(type), { beforeCreate: problems, beforeUpdate: problems }),
-    withHooks(hasRollout, { afterUpdate: [untilRolledOut(api)] }),
+    withHooks((type) => type === "kubernetes:batch/v1:Job", { beforeCreate: [endHopelessJobs(api)] }),
+    awaitRollouts(api),
   ];
 }

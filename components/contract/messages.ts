@@ -7,6 +7,8 @@ import { printable } from "../settings/printable.ts";
 
 export const log = {
   info: (text: string): Promise<void> => pulumi.log.info(printable(text)),
+  /** Replaced by the next one, and not repeated when the update ends. */
+  status: (text: string): Promise<void> => pulumi.log.info(printable(text), undefined, undefined, true),
   warn: (text: string): Promise<void> => pulumi.log.warn(printable(text)),
   error: (text: string): Promise<void> => pulumi.log.error(printable(text)),
 };

@@ -109,7 +109,6 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
       {
         ...own,
         dependsOn: [config, login, kafka.usersReady, prepared],
-        customTimeouts: { create: "20m", update: "20m" },
       },
     );
     if (settings.workers > 1) disruptionBudget(metadata, debezium, own);

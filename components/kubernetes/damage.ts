@@ -7,13 +7,16 @@ export interface Observed {
   readonly spec?: {
     readonly imageName?: string;
     readonly instances?: number;
+    readonly replicas?: number;
     readonly scaleTargetRef?: { readonly kind: string; readonly name: string };
   };
   readonly status?: {
+    readonly observedGeneration?: number;
     readonly currentRevision?: string;
     readonly updateRevision?: string;
     readonly succeeded?: number;
     readonly readyInstances?: number;
+    readonly readyReplicas?: number;
     readonly conditions?: readonly { readonly type: string; readonly status: string; readonly reason?: string }[];
   };
 }
@@ -31,6 +34,8 @@ export function reasonToRepair(kind: string, live: Observed, declared: Observed)
     case "Job":
       return status.succeeded ? undefined : "has not completed";
     case "StatefulSet":
+      // The pods of a new one are of its only revision, also if none has started.
+      if (status.observedGeneration === 1 && spec.replicas && !status.readyReplicas) return "has no ready pod";
       return status.currentRevision === status.updateRevision ? undefined : unfinished;
     case "Deployment": {
       // No update waits for it, so that its rollout may outlast one.

@@ -6,8 +6,8 @@ import { log } from "../contract/messages.ts";
 const POLL_MS = 10_000;
 
 /**
- * Tells why pods do not start, from the first change of a workload in their namespace until the update ends. Pulumi's provider
- * says only "containers with unready status", when its time is up.
+ * Tells why pods do not start, from the first change of a workload in their namespace until the update ends. Also those
+ * of Jobs and operators, of which Pulumi's provider says nothing before its time is up.
  */
 export function tellPodProblems(api: ClusterApi): pulumi.ResourceHook {
   const watched = new Set<string>();

@@ -1,40 +1,113 @@
-import type { V1Deployment, V1StatefulSet } from "@kubernetes/client-node";
+import { setTimeout as sleep } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi, ObjectReference } from "../cluster/api.ts";
 import { until } from "../cluster/until.ts";
+import { log, Refusal } from "../contract/messages.ts";
+import { lastingObstacle, patience, type Workload } from "./stalled.ts";
 
-const TIMEOUT_MS = 20 * 60 * 1000;
+const waiting = { ...patience, timeoutMs: 20 * 60 * 1000 };
 
-type Workload = V1Deployment | V1StatefulSet;
+/** A label that ends the provider's wait, for the moment until the update fails. */
+const givenUp = "bana.data/given-up";
 
-/** Whether resources of this type replace their pods step by step. */
-export const hasRollout = (type: string): boolean => /^kubernetes:apps\/v1:(Deployment|StatefulSet)$/.test(type);
+const isObserved = "$.status.observedGeneration==$.metadata.generation";
+const allPods = ["replicas", "updatedReplicas", "readyReplicas"].map((count) => `$.status.${count}==$.spec.replicas`);
+const ends = [[isObserved, ...allPods].join("&&"), "$.spec.replicas==0", `$.metadata.labels['${givenUp}']=='true'`];
+/** Selects something when the wait is over (RFC 9535). The provider's parser fails at some spaces. */
+const waitFor = `jsonpath={.spec.selector[?${ends.join("||")}]}`;
 
 /**
- * Ends the update of a Deployment or StatefulSet when its rollout does. Pulumi's provider may read a status from before the
- * change, and end the update before the controller replaces the first pod. Of a Deployment that recreates its pods, it may do so
- * as long as the old pod takes to stop.
+ * Ends the wait for a Deployment or StatefulSet whose pods cannot start: Pulumi's provider would go on until its time is up.
  *
- * @param name name of the hook, which no two hooks may share
+ * A hook cannot wait in its place. While one runs after a change, the engine writes no state and finishes no other step: the pooler
+ * would wait for a PostgreSQL that is never created.
  */
-export const untilRolledOut = (api: ClusterApi, name = "until-rolled-out"): pulumi.ResourceHook =>
-  new pulumi.ResourceHook(name, async ({ newOutputs }) => {
-    const { name = "", namespace = "", annotations = {} } = (newOutputs as Workload).metadata ?? {};
-    if (annotations["pulumi.com/skipAwait"] === "true") return;
-    const look = async () => {
-      const live = await api.read<Workload>(newOutputs as ObjectReference);
-      if (live === undefined) throw new Error(`${namespace}/${name} did not roll out: somebody has deleted it`);
-      return pendingRollout(live);
-    };
-    const pending = await until(look, { timeoutMs: TIMEOUT_MS });
-    if (pending !== undefined) throw new Error(`${namespace}/${name} did not roll out: ${pending}`);
+export function awaitRollouts(api: ClusterApi): pulumi.ResourceTransformation {
+  const watches = new Map<string, Watch>();
+  const before = new pulumi.ResourceHook("watch-rollout", async ({ urn, newInputs }) => {
+    const [object, state] = [newInputs as ObjectReference, { isOver: false }];
+    // An update that was killed may have left it.
+    await mark(api, object, undefined);
+    watches.set(urn, state);
+    // If the label cannot be set, the provider's wait ends at its time limit.
+    watch(api, object, state).catch(() => undefined);
   });
+  const after = new pulumi.ResourceHook("until-rolled-out", async ({ urn, newOutputs }) => {
+    const [object, state] = [newOutputs as ObjectReference, watches.get(urn) ?? { isOver: false }];
+    state.isOver = true;
+    await mark(api, object, undefined);
+    if (state.failure !== undefined) throw state.failure;
+    // The provider may have read a status from before the change.
+    await untilRolledOut(api, object);
+  });
+  return ({ type, props, opts }) => {
+    const { metadata } = props as Workload;
+    const hasRollout = /^kubernetes:apps\/v1:(Deployment|StatefulSet)$/.test(type);
+    if (!hasRollout || metadata?.annotations?.["pulumi.com/skipAwait"] === "true") return undefined;
+    const annotations = { ...metadata?.annotations, "pulumi.com/waitFor": waitFor };
+    const hooks = { beforeCreate: [before], beforeUpdate: [before], afterCreate: [after], afterUpdate: [after] };
+    const customTimeouts = { ...opts.customTimeouts, create: "25m", update: "25m" };
+    return {
+      props: { ...props, metadata: { ...metadata, annotations } },
+      opts: pulumi.mergeOptions(opts, { hooks, customTimeouts }),
+    };
+  };
+}
+
+interface Watch {
+  isOver: boolean;
+  failure?: Error;
+}
+
+/** Begins before the provider has changed the workload, and so goes on when it looks rolled out. */
+async function watch(api: ClusterApi, object: ObjectReference, state: Watch): Promise<void> {
+  try {
+    while (!state.isOver) {
+      await sleep(patience.pollMs, undefined, { ref: false });
+      // In a takeover, another of the same name comes first.
+      const isOurs = (await api.read<Workload>(object))?.metadata?.annotations?.["pulumi.com/waitFor"] === waitFor;
+      if (isOurs) await untilRolledOut(api, object);
+    }
+  } catch (error) {
+    state.failure = error as Error;
+    if (!state.isOver) await mark(api, object, "true");
+  }
+}
+
+/** Sets or removes the label, if the workload exists. */
+async function mark(api: ClusterApi, object: ObjectReference, value: "true" | undefined): Promise<void> {
+  const { metadata } = (await api.read<Workload>(object)) ?? {};
+  if (metadata === undefined || metadata.labels?.[givenUp] === value) return;
+  await api.patch(object, [{ op: "add", path: "/metadata/labels", value: { ...metadata.labels, [givenUp]: value } }]);
+}
+
+/** @throws Refusal with the cause, if the time is up or an obstacle stays */
+export async function untilRolledOut(api: ClusterApi, object: ObjectReference, limits = waiting): Promise<void> {
+  const { name, namespace = "" } = object.metadata;
+  const failed = (cause: string) => new Refusal(`${object.kind} ${namespace}/${name} did not roll out: ${cause}`);
+  const obstacleOf = lastingObstacle(api, limits);
+  let told: string | undefined;
+  const pending = await until(async () => {
+    const live = await api.read<Workload>(object);
+    if (live === undefined) throw failed("somebody has deleted it");
+    const reason = pendingRollout(live);
+    if (reason === undefined || reason === unobserved) return reason;
+    if (reason !== told) void log.status(`waiting for ${object.kind} ${namespace}/${name}: ${reason}`);
+    told = reason;
+    const obstacle = await obstacleOf(live);
+    if (obstacle !== undefined) throw failed(obstacle);
+    return reason;
+  }, limits);
+  if (pending !== undefined) throw failed(`${pending}. See \`kubectl describe pods --namespace ${namespace} ${name}\``);
+}
+
+const unobserved = "the controller has not observed the change";
 
 /** Why the rollout is not complete; undefined if all pods match the spec and are ready. */
 export function pendingRollout({ metadata, spec, status }: Workload): string | undefined {
   const wanted = spec?.replicas ?? 1;
   const { observedGeneration = 0, replicas = 0, updatedReplicas = 0, readyReplicas = 0 } = status ?? {};
-  if (observedGeneration < (metadata?.generation ?? 0)) return "the controller has not observed the change";
+  if (observedGeneration < (metadata?.generation ?? 0)) return unobserved;
   if (replicas !== wanted) return `${replicas} of ${wanted} pods exist`;
   if (updatedReplicas < wanted) return `${updatedReplicas} of ${wanted} pods are updated`;
   if (readyReplicas < wanted) return `${readyReplicas} of ${wanted} pods are ready`;

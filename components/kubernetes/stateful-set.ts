@@ -103,7 +103,7 @@ export function statefulSet(
       // Immutable. A changed size goes to the claims, which are separate resources.
       ignoreChanges: ["spec.volumeClaimTemplates"],
       ...(guards.length > 0 && { hooks: { beforeUpdate: guards } }),
-      customTimeouts: { create: "20m", update: "20m", delete: "10m" },
+      customTimeouts: { delete: "10m" },
     },
   );
 }

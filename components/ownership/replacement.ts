@@ -1,10 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi, LiveObject, ObjectReference } from "../cluster/api.ts";
-import { until } from "../cluster/until.ts";
-import { hasRollout, untilRolledOut } from "../kubernetes/rollout.ts";
+import { deleteAndWait } from "../cluster/deletion.ts";
 import { stepFor } from "./takeover-plan.ts";
-
-const TIMEOUT_MS = 60_000;
 
 /** Of these kinds, the API server refuses most changes, also in the dry run that a preview makes. */
 const fixed = /^kubernetes:(apps|batch|policy)\//;
@@ -21,14 +18,9 @@ export function replaceFormerObjects(api: ClusterApi): pulumi.ResourceTransforma
     await makeWay(api, live, wanted);
     if ((await api.read(wanted)) !== undefined) await releaseFields(api, wanted);
   });
-  const rolledOut = untilRolledOut(api, "until-taken-over");
   return ({ type, props, opts }) => {
     if (!type.startsWith("kubernetes:")) return undefined;
-    const hooks = {
-      beforeCreate: [replace],
-      // The provider would be content with the pods that the former owner has left.
-      afterCreate: hasRollout(type) ? [rolledOut] : [],
-    };
+    const hooks = { beforeCreate: [replace] };
     const isPreviewed = !pulumi.runtime.isDryRun() || !fixed.test(type);
     return { props: isPreviewed ? props : withUnknown(props), opts: pulumi.mergeOptions(opts, { hooks }) };
   };
@@ -53,11 +45,7 @@ async function releaseFields(api: ClusterApi, object: ObjectReference): Promise<
 async function makeWay(api: ClusterApi, live: LiveObject, wanted: object): Promise<void> {
   const { deletion } = stepFor(live, wanted);
   if (deletion === undefined) return;
-  await api.delete(live, deletion);
-  const left = async () => ((await api.read(live))?.metadata.uid === live.metadata.uid ? live : undefined);
-  if (await until(left, { timeoutMs: TIMEOUT_MS, pollMs: 500 })) {
-    throw new Error(`${live.kind} ${live.metadata.name} was deleted, but is still there after a minute`);
-  }
+  await deleteAndWait(api, live, deletion);
   // Keys of a Secret or ConfigMap that are not this program's.
   const { apiVersion, kind, metadata, data } = live;
   const { name, namespace = "", labels = {} } = metadata;

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { kubectl } from "./support/kubernetes.ts";
 import { launch, launchUntil } from "./support/launcher.ts";
 import { session } from "./support/session.ts";
-import { configure } from "./support/stack.ts";
+import { configure, pulumi, tryPulumi } from "./support/stack.ts";
 
 const range = {
   apiVersion: "v1",
@@ -28,4 +28,20 @@ test("while npm start waits, it tells which pods a LimitRange refuses, and why",
     writeFileSync(configFile, configuration);
     await launch(["start"]);
   }
+});
+
+test("plain Pulumi gives a Job up whose pod is refused, and runs it at the next update", async () => {
+  const namespace = "--namespace=nx-persistent";
+  // A quota with a scope passes the checks before the update.
+  await kubectl(["create", "quota", "no-pods", namespace, "--hard=pods=0", "--scopes=NotBestEffort"]);
+  await kubectl(["delete", "job", "nx-postgresql-cdc-init", namespace]);
+  try {
+    const { code, stdout } = await tryPulumi(["up", "--yes", "--skip-preview"]);
+    expect(code).not.toBe(0);
+    expect(stdout).toMatch(/nx-postgresql-cdc-init is given up: it cannot create its pods: .*quota: no-pods/);
+  } finally {
+    await kubectl(["delete", "quota", "no-pods", namespace]);
+    await pulumi("up", "--yes", "--skip-preview");
+  }
+  await pulumi("preview", "--expect-no-changes");
 });

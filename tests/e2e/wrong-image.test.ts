@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
+import { missing, none, removeApplication, startApplication, startWriting, written } from "./support/application.ts";
 import { removeClients, startClients } from "./support/clients.ts";
 import { eventually } from "./support/eventually.ts";
 import { get, isReady, kubectl, type Pod } from "./support/kubernetes.ts";
@@ -19,15 +20,17 @@ import {
 import { killTree } from "./support/processes.ts";
 import { redisPods } from "./support/redis.ts";
 import { session } from "./support/session.ts";
-import { configure, pulumi, pulumiCommand } from "./support/stack.ts";
+import { configure, pulumi, pulumiCommand, tryPulumi } from "./support/stack.ts";
 import { startWriter } from "./support/writer.ts";
 
 let configuration: string;
 const restoreConfiguration = () => writeFileSync(session().configFile, configuration);
 
-beforeAll(() => {
+beforeAll(async () => {
   configuration = readFileSync(session().configFile, "utf8");
+  await startApplication();
 });
+afterAll(removeApplication);
 
 /** Runs npm start until it tells how to correct the image of a pod that cannot start, and presses Ctrl-C. */
 async function startUntilTold(): Promise<string> {
@@ -54,6 +57,8 @@ test("while npm start waits, it tells an image that cannot be pulled, with pod a
 });
 
 test("plain Pulumi tells a wrong image too; when it is killed, the next update repairs what its state does not know", async () => {
+  const writing = startWriting();
+  await written(writing, 5, 60);
   await configure("images.redis", "local.bana/pypi-redis:none");
   const { command, args, options } = pulumiCommand(["up", "--yes", "--skip-preview"]);
   const update = spawn(command, args, { cwd: options.cwd, env: options.env, stdio: ["ignore", "pipe", "ignore"] });
@@ -70,9 +75,15 @@ test("plain Pulumi tells a wrong image too; when it is killed, the next update r
   }
   const job = ["job/nx-redis-cluster-init", "--namespace=nx-broker"];
   await kubectl(["delete", ...job]);
+  // Meanwhile another tool cuts the applications off from the pooler.
+  const selector = '{"spec":{"selector":{"app":"nx-pgbouncer"}}}';
+  await kubectl(["patch", "service/nx-pgbouncer", "--namespace=nx-persistent", "--type=merge", "--patch", selector]);
   await pulumi("up", "--yes", "--skip-preview");
   expect((await redisPods()).map(isReady)).toEqual([true, true, true]);
   expect(await kubectl(["get", ...job, "--output=jsonpath={.status.succeeded}"])).toBe("1");
+  await written(writing, 5, 120);
+  await writing.stop();
+  expect(await missing(writing.acknowledged)).toEqual(none);
   await pulumi("preview", "--expect-no-changes");
 });
 
@@ -107,7 +118,9 @@ describe("PostgreSQL's servers change one after the other while a client writes"
     const writer = startWriter(client, operator);
     const { uid } = (await get<Pod>("pod", primary)).metadata;
     await configure("images.postgresql", "local.bana/debian-postgresql:none");
-    expect(await startUntilTold()).toContain(`WARNING: pod nx-persistent/${replica.name} cannot start`);
+    const { code, stdout, stderr } = await tryPulumi(["up", "--yes", "--skip-preview"]);
+    expect(code).not.toBe(0);
+    expect(stdout + stderr).toContain(`did not roll out: pod nx-persistent/${replica.name} cannot start: image`);
     expect((await get<Pod>("pod", primary)).metadata.uid).toBe(uid);
     const atError = writer.committed.length;
     await eventually(() => writer.committed.length > atError);

@@ -1,12 +1,11 @@
 import { beforeAll, expect, test } from "@jest/globals";
 import * as pulumi from "@pulumi/pulumi";
-import { untilRolledOut } from "../../../components/kubernetes/rollout.ts";
 import { refuseRemoval } from "../../../components/operators/removal.ts";
 import { untilWebhooksAnswer } from "../../../components/operators/webhook.ts";
 import { clusterAnswering, clusterWith, type TestObject } from "./cluster.ts";
 
-const run = async ({ callback }: pulumi.ResourceHook, name = "any", newOutputs = {}) =>
-  callback({ urn: "any", id: "any", type: "any", name, newOutputs });
+const run = async ({ callback }: pulumi.ResourceHook, name = "any") =>
+  callback({ urn: "any", id: "any", type: "any", name });
 
 const metadata = { namespace: "shop", name: "one" };
 const database = { apiVersion: "postgresql.cnpg.io/v1", kind: "Cluster", metadata };
@@ -16,18 +15,6 @@ beforeAll(async () => {
   // The SDK's stand-in for the engine does not know hooks.
   const registerResourceHook = (_: unknown, done: (error: null) => void) => done(null);
   Object.assign(pulumi.runtime.getMonitor() ?? {}, { registerResourceHook });
-});
-
-test("an update waits until its pods are ready, and ends if the workload is deleted", async () => {
-  const workload = { apiVersion: "apps/v1", kind: "Deployment", metadata };
-  const ready = [0, 1];
-  const status = { toJSON: () => ({ replicas: 1, updatedReplicas: 1, readyReplicas: ready.shift() }) };
-  const objects = [{ ...workload, status }];
-  const hook = untilRolledOut(clusterWith(objects));
-  await run(hook, "one", workload);
-  expect(ready).toEqual([]);
-  objects.pop();
-  await expect(run(hook, "one", workload)).rejects.toThrow("shop/one did not roll out: somebody has deleted it");
 });
 
 test("webhooks are asked with dry runs until they answer, if only with a refusal", async () => {

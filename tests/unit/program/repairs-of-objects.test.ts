@@ -57,6 +57,12 @@ describe("an update applies again", () => {
       { status: { currentRevision: "b", updateRevision: "b" } },
     ],
     [
+      "a new StatefulSet without a ready pod",
+      "StatefulSet",
+      { spec: { replicas: 1 }, status: { observedGeneration: 1 } },
+      { spec: { replicas: 1 }, status: { observedGeneration: 2 } },
+    ],
+    [
       "a Deployment that is stuck",
       "Deployment",
       progressing("ProgressDeadlineExceeded"),

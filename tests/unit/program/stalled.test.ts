@@ -1,0 +1,86 @@
+import { beforeAll, expect, jest, test } from "@jest/globals";
+import { log } from "../../../components/contract/messages.ts";
+import { endIfHopeless } from "../../../components/kubernetes/hopeless-jobs.ts";
+import { untilRolledOut } from "../../../components/kubernetes/rollout.ts";
+import { clusterWith, type TestObject } from "./cluster.ts";
+import { named } from "./preflight.ts";
+
+beforeAll(() => {
+  for (const level of ["info", "status", "warn"] as const) jest.spyOn(log, level).mockResolvedValue();
+});
+
+const workload = (kind: string, status: object) =>
+  named("apps/v1", kind, "shop/one", { spec: { selector: { matchLabels: { app: "one" } } }, status });
+const set = (status: object = {}) => workload("StatefulSet", { replicas: 1, updateRevision: "new", ...status });
+
+function pod(revision: Record<string, string>, status: object, creationTimestamp = ""): TestObject {
+  const metadata = { namespace: "shop", name: "one-0", labels: { app: "one", ...revision }, creationTimestamp };
+  const containerStatuses = [{ name: "server", image: "server:none", ...status }];
+  return { apiVersion: "v1", kind: "Pod", metadata, status: { containerStatuses } };
+}
+const [updated, former] = [{ "controller-revision-hash": "new" }, { "controller-revision-hash": "old" }];
+const waiting = (reason: string) => ({ state: { waiting: { reason } } });
+const crashing = {
+  ...waiting("CrashLoopBackOff"),
+  restartCount: 3,
+  lastState: { terminated: { exitCode: 1, message: "starting\nFATAL: no such option" } },
+};
+
+/** How the wait ends, and which pods it has deleted. Only a rollout without an obstacle lasts until its time is up. */
+async function outcome(object: TestObject, ...others: readonly TestObject[]) {
+  const api = clusterWith([object, ...others]);
+  const deleted = jest.spyOn(api, "delete").mockResolvedValue();
+  const error = await untilRolledOut(api, object, { timeoutMs: -1, hopelessMs: 0, pollMs: 1 }).then(() => "", String);
+  return { error, deleted: deleted.mock.calls.length };
+}
+const timeIsUp = /did not roll out: 0 of 1 pods are updated\. See/;
+
+test("an update waits until its pods are ready, and ends if the workload is deleted", async () => {
+  const ready = [0, 1];
+  const object = workload("Deployment", {
+    toJSON: () => ({ replicas: 1, updatedReplicas: 1, readyReplicas: ready.shift() }),
+  });
+  const limits = { timeoutMs: 60_000, hopelessMs: 0, pollMs: 1 };
+  await untilRolledOut(clusterWith([object]), object, limits);
+  expect(ready).toEqual([]);
+  await expect(untilRolledOut(clusterWith([]), object, limits)).rejects.toThrow(
+    "shop/one did not roll out: somebody has deleted it",
+  );
+});
+
+test.each([
+  ["an image that cannot be pulled", waiting("ErrImagePull"), /pod shop\/one-0 cannot start: image server:none/],
+  ["a crash loop", crashing, /ends again and again: server exited with 1: FATAL: no such option/],
+  ["a slow pull", waiting("ContainerCreating"), timeIsUp],
+  ["a first crash", { ...crashing, restartCount: 1 }, timeIsUp],
+])("the wait for a pod with %s", async (_, status, error) => {
+  expect(await outcome(set(), pod(updated, status))).toEqual({ error: expect.stringMatching(error), deleted: 0 });
+});
+
+test("pods of a former revision end no wait, and are deleted only if they cannot pull their image", async () => {
+  const error = expect.stringMatching(timeIsUp);
+  expect(await outcome(set(), pod(former, crashing))).toEqual({ error, deleted: 0 });
+  expect(await outcome(set(), pod(former, waiting("ImagePullBackOff")))).toEqual({ error, deleted: 1 });
+  const pods = [pod({ "pod-template-hash": "new" }, {}, "2"), pod({ "pod-template-hash": "old" }, crashing, "1")];
+  expect(await outcome(workload("Deployment", { replicas: 1 }), ...pods)).toEqual({ error, deleted: 0 });
+});
+
+test("pods that the cluster refuses end the wait", async () => {
+  const conditions = [{ type: "ReplicaFailure", message: "exceeded quota" }];
+  expect((await outcome(workload("Deployment", { conditions }))).error).toContain(
+    "cannot create its pods: exceeded quota",
+  );
+});
+
+test.each([
+  ["cannot pull its image", waiting("ErrImagePull"), 1],
+  ["pulls slowly", waiting("ContainerCreating"), 0],
+])("a Job whose pod %s", async (_, status, patches) => {
+  let reads = 0;
+  const conditions = () => (++reads > 5 ? [{ type: "Complete" }] : []);
+  const job = { ...workload("Job", { toJSON: () => ({ conditions: conditions() }) }), apiVersion: "batch/v1" };
+  const api = clusterWith([job, pod({}, status)]);
+  const patch = jest.spyOn(api, "patch").mockResolvedValue();
+  await endIfHopeless(api, job, { hopelessMs: 0, pollMs: 1 });
+  expect(patch).toHaveBeenCalledTimes(patches);
+});

@@ -101,6 +101,32 @@ test("capture is healthy while changes get through", async () => {
   }, deadline);
 });
 
+test("tables that join later are told, and the command that status prints sends their rows", async () => {
+  const tables = ["crm.contacts", "crm.notes"];
+  await sql(
+    primary,
+    `create schema crm authorization nx_seller_operator; create table crm.contacts (id int primary key);
+     create table crm.notes (id int); insert into crm.contacts values (1), (2); insert into crm.notes values (1), (2)`,
+  );
+  const captured = await sql(primary, "select unnest(captured) from debezium.declaration");
+  for (const [index, name] of [...captured.split("\n"), "crm"].entries())
+    await configure(`debezium.capture[${index}]`, name);
+  await pulumi("up", "--yes", "--skip-preview");
+  const command = "call debezium.send_added_tables()";
+  await checksSay([`has got ${tables.join(", ")}: rows from before are in no event`, command]);
+  await sql(primary, command);
+  for (const name of tables) {
+    const rows: Running<ChangeEvent> = start("follow", `nx_seller_core.${name}`);
+    await eventually(() => rows.lines.length >= 2, seen).finally(() => rows.stop());
+  }
+  await unset("debezium.capture");
+  await configure("debezium.stopCapturing[0]", "crm");
+  await pulumi("up", "--yes", "--skip-preview");
+  await unset("debezium.stopCapturing");
+  await sql(primary, "drop schema crm cascade");
+  await captureIsHealthy();
+});
+
 test("a paused connector is told, and loses nothing when it is resumed", async () => {
   await worker("PUT", "/pause");
   await insert(10);

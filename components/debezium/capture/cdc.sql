@@ -36,6 +36,8 @@ alter role :"cdc_user" login replication connection limit -1 valid until 'infini
 
 -- The heartbeat lets the slot advance while only other databases and tables are written to; signals request snapshots.
 create schema if not exists debezium;
+-- Not every database lets everybody connect.
+grant connect on database :"DBNAME" to :"cdc_user";
 grant usage on schema debezium to :"cdc_user";
 create table if not exists debezium.heartbeat (
   id integer primary key default 1 check (id = 1),
@@ -47,6 +49,7 @@ create table if not exists debezium.signal (
   data varchar(2048)
 );
 grant select, insert, update on debezium.heartbeat, debezium.signal to :"cdc_user";
+\ir declaration.sql
 \ir heartbeat.sql
 \ir lost-worker.sql
 \ir problems.sql

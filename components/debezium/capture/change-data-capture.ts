@@ -44,6 +44,7 @@ export class ChangeDataCapture extends pulumi.ComponentResource {
     const files = readFiles(import.meta.dirname, [
       "init.sh",
       "cdc.sql",
+      "declaration.sql",
       "heartbeat.sql",
       "lost-worker.sql",
       "partitions.sql",

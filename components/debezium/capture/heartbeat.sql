@@ -1,19 +1,6 @@
 -- The heartbeat: cdc_user calls it every ten seconds while it reads the slot, and the change that it makes goes the way
 -- of every other. It also replaces a slot that Debezium created itself because the former one was dropped.
 
--- What the settings declare, for the functions.
-create table if not exists debezium.declaration (
-  id integer primary key default 1 check (id = 1),
-  role name not null,
-  publication name not null,
-  slot name not null,
-  captured text[] not null -- SCHEMA or SCHEMA.TABLE
-);
-insert into debezium.declaration (role, publication, slot, captured)
-values (:'cdc_user', :'publication', :'slot', string_to_array(:'captured', ' '))
-on conflict (id) do update
-  set (role, publication, slot, captured) = (excluded.role, excluded.publication, excluded.slot, excluded.captured);
-
 -- Slots that were replaced, until an operator deletes the row.
 create table if not exists debezium.lost_slot (noticed timestamptz not null default now());
 

@@ -88,6 +88,19 @@ describe("a client in nx-backend", () => {
     expect(await query(client, direct, "select rolsuper from pg_roles where rolname = current_user")).toBe("f");
   });
 
+  test("logs in at the pooler with a role of its own, as long as that may log in", async () => {
+    const reports = { host: hosts.pgbouncer, user: "reports", password: "Reading4Reports" };
+    await sql(primary, `create role reports login password '${reports.password}'`);
+    try {
+      expect(await query(client, reports, "select current_user")).toBe("reports");
+      expect((await tryQuery(client, { ...reports, password: "wrong" }, "select 1")).code).not.toBe(0);
+      await sql(primary, "alter role reports valid until '2020-01-01'");
+      expect((await tryQuery(client, reports, "select 1")).code).not.toBe(0);
+    } finally {
+      await sql(primary, "drop role reports");
+    }
+  });
+
   const endpoints = Object.entries(hosts);
   const roles: readonly Role[] = ["nx_seller_operator", "postgres", "repl_user"];
   test.each(endpoints.flatMap(([endpoint, host]) => roles.map((user) => ({ endpoint, host, user }))))(

@@ -1,12 +1,13 @@
 ConfigMap nx-persistent/nx-postgresql-cdc-init:
   apiVersion: v1
   data:
-    cdc.sql: components/debezium/capture/cdc.sql ddddac261a0f
-    heartbeat.sql: components/debezium/capture/heartbeat.sql 40ee2ee811eb
+    cdc.sql: components/debezium/capture/cdc.sql 67ee4e9c6c40
+    declaration.sql: components/debezium/capture/declaration.sql 7a440e53723c
+    heartbeat.sql: components/debezium/capture/heartbeat.sql 1c747eb1b1f4
     init.sh: components/debezium/capture/init.sh ed41f7f55cdc
     lost-worker.sql: components/debezium/capture/lost-worker.sql 4a7d99aa41ee
     partitions.sql: components/debezium/capture/partitions.sql c20c7beabd0c
-    problems.sql: components/debezium/capture/problems.sql 4196521b60dc
+    problems.sql: components/debezium/capture/problems.sql 9da236ba2e93
     stale-slot.sql: components/debezium/capture/stale-slot.sql b5b06a1154d6
     topic-names.sql: components/debezium/capture/topic-names.sql e5b2b9f1acf0
   kind: ConfigMap
@@ -138,6 +139,8 @@ Deployment nx-search/nx-debezium:
   apiVersion: apps/v1
   kind: Deployment
   metadata:
+    annotations:
+      pulumi.com/waitFor: jsonpath={.metadata.labels.bana\.data/awaited}
     labels:
       app.kubernetes.io/managed-by: pulumi
       app.kubernetes.io/name: debezium
@@ -309,7 +312,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: d6d781019aa0b102d1fe3ef9e7201293b90e012bae89b16ad12407c1b5e936b6
+          checksum/files: bd4194296d978052cc8d42342a578c0ead560c3f94aab8a21c7ca67623334cfe
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -362,6 +362,8 @@ StatefulSet nx-broker/nx-kafka:
   apiVersion: apps/v1
   kind: StatefulSet
   metadata:
+    annotations:
+      pulumi.com/waitFor: jsonpath={.metadata.labels.bana\.data/awaited}
     labels:
       app.kubernetes.io/managed-by: pulumi
       app.kubernetes.io/name: kafka

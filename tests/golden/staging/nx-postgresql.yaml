@@ -18,13 +18,17 @@ ConfigMap nx-persistent/nx-pgbouncer:
       postgres = max_user_connections=5
 
       [pgbouncer]
-      listen_addr = 0.0.0.0
+      listen_addr = *
       listen_port = 6432
       unix_socket_dir =
       ; For stop.sh.
       pidfile = /run/pgbouncer/pgbouncer.pid
       auth_type = scram-sha-256
       auth_file = /run/pgbouncer/userlist.txt
+      ; Other roles are looked up in the server, in a database where the application can create nothing.
+      auth_user = postgres
+      auth_dbname = postgres
+      auth_query = select rolname, case when rolvaliduntil operator(pg_catalog.<) pg_catalog.now() then null else rolpassword end from pg_catalog.pg_authid where rolname operator(pg_catalog.=) $1 and rolcanlogin
       ; May use the admin console: SHOW, PAUSE, RESUME, RECONNECT.
       admin_users = postgres
 
@@ -101,6 +105,8 @@ Deployment nx-persistent/nx-pgbouncer:
   apiVersion: apps/v1
   kind: Deployment
   metadata:
+    annotations:
+      pulumi.com/waitFor: jsonpath={.metadata.labels.bana\.data/awaited}
     labels:
       app.kubernetes.io/managed-by: pulumi
       app.kubernetes.io/name: pgbouncer
@@ -122,7 +128,7 @@ Deployment nx-persistent/nx-pgbouncer:
       metadata:
         annotations:
           checksum/app: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
-          checksum/files: 795c99b01466b5bf1b6c836abe39c1f4a69710a47c3bd644226de065183f1b61
+          checksum/files: f2d5d47d28d4cd5d814905b77a49a2abc7dfedd321dd0bee51c77134f39f8ff6
           checksum/superuser: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -522,6 +528,8 @@ StatefulSet nx-persistent/nx-postgresql-primary:
   apiVersion: apps/v1
   kind: StatefulSet
   metadata:
+    annotations:
+      pulumi.com/waitFor: jsonpath={.metadata.labels.bana\.data/awaited}
     labels:
       app.kubernetes.io/instance: nx-postgresql-primary
       app.kubernetes.io/managed-by: pulumi
@@ -852,6 +860,8 @@ StatefulSet nx-persistent/nx-postgresql-replica:
   apiVersion: apps/v1
   kind: StatefulSet
   metadata:
+    annotations:
+      pulumi.com/waitFor: jsonpath={.metadata.labels.bana\.data/awaited}
     labels:
       app.kubernetes.io/instance: nx-postgresql-replica
       app.kubernetes.io/managed-by: pulumi

@@ -86,6 +86,8 @@ StatefulSet nx-search/nx-typesense:
   apiVersion: apps/v1
   kind: StatefulSet
   metadata:
+    annotations:
+      pulumi.com/waitFor: jsonpath={.metadata.labels.bana\.data/awaited}
     labels:
       app.kubernetes.io/managed-by: pulumi
       app.kubernetes.io/name: typesense

@@ -16,7 +16,7 @@ export interface PgBouncerArgs {
   readonly settings: PgBouncerSettings;
   readonly image: string;
   readonly pool: NodePool;
-  /** Roles that can log in through the pooler. */
+  /** Roles that the pooler knows without asking the server. */
   readonly roles: { readonly superuser: RoleSecret; readonly app: RoleSecret };
   /** Login that can read the pooler's statistics. @default none */
   readonly metrics?: RoleSecret;
@@ -79,7 +79,6 @@ export class PgBouncer extends pulumi.ComponentResource {
       {
         ...own,
         dependsOn: [config, roles.superuser, roles.app, ...(metrics ? [metrics] : [])],
-        customTimeouts: { create: "20m", update: "20m" },
       },
     );
     service(pgbouncer.name, { endpoint: pgbouncer, ports: { pgbouncer: pgbouncer.port } }, own);

@@ -11,6 +11,7 @@ import { applicationUser } from "./kafka/user.ts";
 import type { ExporterSettings } from "./kubernetes/exporter.ts";
 import { ImplementationMarker } from "./kubernetes/implementation-marker.ts";
 import type { VolumeClaims } from "./kubernetes/volume-claims.ts";
+import type { Network } from "./network/network.ts";
 import type { Operators } from "./operators/operators.ts";
 import { PostgresqlOnCloudNativePg } from "./postgresql/cloudnative-pg/postgresql.ts";
 import type { LiveClusters } from "./postgresql/cloudnative-pg/state.ts";
@@ -24,6 +25,7 @@ export interface ChosenStoreArgs {
   readonly api: ClusterApi;
   /** An image's reference in the registry or mirror. */
   readonly image: (reference: string) => string;
+  readonly network: Network;
   readonly operators: Operators;
   readonly volumeClaims: VolumeClaims;
   /** @default no metrics */
@@ -38,7 +40,7 @@ export interface LivePostgresql {
 
 /** PostgreSQL with its pooler. */
 export function postgresqlStore(
-  { settings, api, image, volumeClaims, exporters, operators }: ChosenStoreArgs,
+  { settings, api, image, volumeClaims, exporters, operators, network }: ChosenStoreArgs,
   live: LivePostgresql,
   opts: pulumi.ComponentResourceOptions,
 ): PostgresqlStore {
@@ -67,7 +69,7 @@ export function postgresqlStore(
         api,
         operatorReady: operators.ready.cloudNativePg,
         live: live.clusters,
-        ...(store && { backups: { store, image: image(images.barmanCloudSidecar) } }),
+        ...(store && { backups: { store, image: image(images.barmanCloudSidecar), allowStore: network.allowStore } }),
       },
       afterMarker,
     );

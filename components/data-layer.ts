@@ -12,7 +12,7 @@ import { podAccounts } from "./kubernetes/pod-settings.ts";
 import type { ObservedObjects } from "./kubernetes/repairs.ts";
 import { VolumeClaims } from "./kubernetes/volume-claims.ts";
 import { Monitoring } from "./monitoring/monitoring.ts";
-import { Namespaces, namespacesOf } from "./namespaces.ts";
+import { Namespaces, namespacesOf, operatorNamespacesOf } from "./namespaces.ts";
 import { flows } from "./network/flows.ts";
 import { Network } from "./network/network.ts";
 import type { Manifests } from "./operators/manifest.ts";
@@ -104,22 +104,23 @@ export class DataLayer extends pulumi.ComponentResource {
 
     // What a component waits for holds for its children: see "The order" in docs/architecture.md.
     const names = namespacesOf(settings);
-    const namespaces = new Namespaces("namespaces", { names, protect }, { ...own, dependsOn: allowed });
+    const made = settings.cluster.givenNamespaces ? operatorNamespacesOf(settings) : names;
+    const namespaces = new Namespaces("namespaces", { names: made, protect }, { ...own, dependsOn: allowed });
     const network = new Network(
       "network",
       { namespaces: names, flows: flows(settings), dns: settings.cluster.dns },
       { ...own, dependsOn: [namespaces] },
     );
     const accounts = podAccounts(settings.pods, { ...own, dependsOn: [namespaces] });
-    // No pod starts before all network policies, or without its account.
-    const afterNetwork = { ...own, dependsOn: [namespaces, network, ...accounts] };
+    // No pod starts before the network policies, or without its account.
+    const afterNetwork = { ...own, dependsOn: [namespaces, ...network.policies, ...accounts] };
     const operators = new Operators("operators", { manifests: args.manifests, settings, image, api }, afterNetwork);
 
     const volumeClaims = new VolumeClaims({ storageClass, protect });
     const monitoring = monitoringInUse(settings.monitoring);
     const exporters = monitoring && { ...monitoring, pool: pools.default };
     const exporter = (reference: string) => exporters && { exporter: { settings: exporters, image: image(reference) } };
-    const chosen = { settings, api, image, volumeClaims, exporters, operators };
+    const chosen = { settings, api, image, volumeClaims, exporters, network, operators };
     const live = { clusters: args.postgresqlClusters, primary: args.postgresqlPrimary };
     this.postgresql = postgresqlStore(chosen, live, afterNetwork);
     this.kafka = kafkaStore(chosen, afterNetwork);

@@ -21,9 +21,13 @@ const podSecurityLabels = Object.fromEntries(
   ]),
 );
 
-/** The namespaces that this program creates: BANA's, and the operators' if it installs them. */
+/** The namespaces of the layer: BANA's, and the operators' if this program installs them. */
 export const namespacesOf = (settings: Settings): readonly Namespace[] => [
   ...namespaces,
+  ...operatorNamespacesOf(settings),
+];
+
+export const operatorNamespacesOf = (settings: Settings): readonly Namespace[] => [
   ...(installsOperators(settings) ? [operatorsNamespace] : []),
   ...(installsStrimzi(settings) ? [strimziNamespace] : []),
   ...(installsCertManager(settings) ? [certManagerNamespace] : []),

@@ -100,6 +100,17 @@ export class ClusterApi {
     return (await this.lookUp<List<Item>>(path)).object?.items ?? [];
   }
 
+  /** Whether this user may do something with an object of the core group that has no namespace. */
+  async may(verb: string, resource: string, name: string): Promise<boolean> {
+    const spec = { resourceAttributes: { verb, resource, name } };
+    const content = { apiVersion: "authorization.k8s.io/v1", kind: "SelfSubjectAccessReview", spec };
+    const body = await this.#send("/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", {
+      method: "POST",
+      content,
+    });
+    return (JSON.parse(body ?? "{}") as { status?: { allowed?: boolean } }).status?.allowed !== false;
+  }
+
   /** The object; undefined if there is none. */
   async read<T = LiveObject>(object: ObjectReference): Promise<T | undefined> {
     return this.#get(await this.#pathOf(object));

@@ -18,7 +18,7 @@ export function rcloneEnvironment(
   store: ObjectStoreInUse,
   secret: string | undefined,
 ): Readonly<Record<string, EnvironmentValue>> {
-  const { endpoint, region, caSecret } = store;
+  const { endpoint, region, caSecret, virtualHosted, encryption, kmsKeyId } = store;
   return {
     // No configuration file: the root file system is read-only.
     RCLONE_CONFIG: "",
@@ -26,6 +26,9 @@ export function rcloneEnvironment(
     RCLONE_CONFIG_STORE_PROVIDER: endpoint === undefined ? "AWS" : "Other",
     RCLONE_CONFIG_STORE_REGION: region,
     ...(endpoint !== undefined && { RCLONE_CONFIG_STORE_ENDPOINT: endpoint }),
+    ...(virtualHosted && { RCLONE_CONFIG_STORE_FORCE_PATH_STYLE: "false" }),
+    ...(encryption !== "bucket" && { RCLONE_CONFIG_STORE_SERVER_SIDE_ENCRYPTION: encryption }),
+    ...(kmsKeyId !== undefined && { RCLONE_CONFIG_STORE_SSE_KMS_KEY_ID: kmsKeyId }),
     // The login need not be allowed to create buckets.
     RCLONE_CONFIG_STORE_NO_CHECK_BUCKET: "true",
     ...(secret === undefined

@@ -1,3 +1,4 @@
+import type { V1NetworkPolicy, V1NetworkPolicyPeer } from "@kubernetes/client-node";
 import type { Answer, ClusterApi } from "../cluster/api.ts";
 import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
 
@@ -12,3 +13,11 @@ export function liveObject(cluster: ClusterApi, resource: PlannedResource): Prom
 /** Whether an object exists, or may exist: what an update passed over before must not end it now. */
 export const mayExist = async (cluster: ClusterApi, resource: PlannedResource): Promise<boolean> =>
   (await liveObject(cluster, resource)).state !== "absent";
+
+/** The network policies of a namespace as they are now. */
+export const policiesInForce = (cluster: ClusterApi, namespace: string): Promise<readonly V1NetworkPolicy[]> =>
+  cluster.itemsAt(`/apis/networking.k8s.io/v1/namespaces/${namespace}/networkpolicies`);
+
+/** The namespace that a policy of this program selects. */
+export const namespaceOf = (peer: V1NetworkPolicyPeer | undefined): string | undefined =>
+  peer?.namespaceSelector?.matchLabels?.["kubernetes.io/metadata.name"];

@@ -1,8 +1,19 @@
 import { setCommand } from "../settings/commands.ts";
 import { monitoringInUse, type Settings } from "../settings/index.ts";
-import { error, warning, type Finding } from "../cluster/finding.ts";
+import { error, refused, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { operatorKinds } from "../monitoring/discovery.ts";
+import { namespaceOf, policiesInForce } from "./live.ts";
+
+/** Whether the policies in force let a Prometheus read the metrics, from a namespace that exists. */
+async function isRead(cluster: ClusterApi): Promise<boolean> {
+  const policies = await policiesInForce(cluster, "nx-broker");
+  const policy = policies.find(({ metadata }) => metadata?.name?.endsWith("-from-prometheus"));
+  // The client library's model has another name for `from`.
+  const [rule] = (policy?.spec?.ingress ?? []) as readonly { readonly from?: readonly object[] }[];
+  const namespace = namespaceOf(rule?.from?.[0]);
+  return namespace !== undefined && (await cluster.lookUp(`/api/v1/namespaces/${namespace}`)).state === "found";
+}
 
 /** Whether the cluster has the Prometheus of the settings, and knows the kinds of objects that tell it what to read. */
 export async function checkMonitoring(cluster: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
@@ -17,7 +28,7 @@ export async function checkMonitoring(cluster: ClusterApi, settings: Settings): 
   return [
     ...(found.state === "absent"
       ? [
-          warning(
+          ((await isRead(cluster)) ? refused : warning)(
             `monitoring.namespace: there is no namespace ${namespace}, so that no Prometheus reads the metrics. Set it to that of ` +
               `yours with ${setCommand("monitoring.namespace", "NAMESPACE")}`,
           ),

@@ -12,11 +12,13 @@ import { checkInstalls } from "../operators/second-install.ts";
 import { checkApiServer, checkCilium } from "./api-server.ts";
 import { checkCapture } from "./capture.ts";
 import { checkCloudNativePgVersion } from "./cloudnative-pg-version.ts";
-import { checkDns } from "./dns.ts";
+import { checkDns, checkDnsPods } from "./dns.ts";
 import { checkKafkaRetention } from "./kafka-retention.ts";
 import { checkLimits } from "./limits.ts";
 import { checkMonitoring } from "./monitoring.ts";
+import { checkNamespaces } from "./namespaces.ts";
 import { checkNodes } from "./nodes.ts";
+import { checkPlatform } from "./platform.ts";
 import { checkPostgresqlVersion } from "./postgresql-version.ts";
 import { checkPriorityClass } from "./priority-class.ts";
 import { checkSecrets } from "./secrets.ts";
@@ -31,6 +33,8 @@ type Check = (
 ) => Promise<readonly Finding[]>;
 
 const checks: readonly Check[] = [
+  checkPlatform,
+  checkNamespaces,
   checkRemovals,
   checkInstalls,
   checkRequirements,
@@ -43,6 +47,7 @@ const checks: readonly Check[] = [
   checkApiServer,
   checkCilium,
   checkDns,
+  checkDnsPods,
   checkSecrets,
   checkPriorityClass,
   checkLimits,

@@ -30,6 +30,12 @@ export const cluster = z.strictObject({
     .describe("The cluster's DNS, for the network policies")
     .prefault({}),
   protect: z.boolean().describe("Refuse to delete or replace namespaces and volumes").default(true),
+  givenNamespaces: z
+    .boolean()
+    .describe(
+      "Somebody else makes the six namespaces `nx-*`: the program neither changes nor deletes them. For a new layer",
+    )
+    .default(false),
   takeOver: z
     .string()
     .min(1, "is empty")

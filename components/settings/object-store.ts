@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { encryptionFields, keyFitsEncryption } from "./encryption.ts";
 import { cidr, count, objectName } from "./fields.ts";
 import { withoutLogin } from "./without-login.ts";
 
@@ -112,6 +113,11 @@ export const objectStore = z
     endpoint: origin("https://s3.example.com:9000", "the store's belongs in objectStore.credentials")
       .optional()
       .describe("URL of the S3 service, without path. Amazon S3 of `region` if omitted"),
+    virtualHosted: z
+      .boolean()
+      .describe("Put the bucket's name before the host of `endpoint`, for a store that has no path-style addresses")
+      .default(false),
+    ...encryptionFields,
     region: z
       .string()
       .regex(/^[a-z0-9-]{1,64}$/, "is not a region, such as eu-central-1")
@@ -146,6 +152,7 @@ export const objectStore = z
       )
       .prefault({}),
   })
+  .superRefine(keyFitsEncryption)
   .superRefine((given, context) => {
     const { secret, accessKeyId, secretAccessKey, inheritFromIAMRole = false } = given.credentials;
     const hasLogin = inheritFromIAMRole || [secret, accessKeyId, secretAccessKey].some((each) => each !== undefined);

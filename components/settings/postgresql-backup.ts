@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { encryptionFields, keyFitsEncryption } from "./encryption.ts";
 import { count, duration, text } from "./fields.ts";
 import { resources } from "./resources.ts";
 import { schedule } from "./schedule.ts";
@@ -34,15 +35,8 @@ export const postgresqlBackup = z
       .enum(["none", "gzip", "bzip2", "lz4", "snappy"])
       .describe("Compression of base backups and WAL. `lz4` and `snappy` are fast, `gzip` and `bzip2` are small")
       .default("gzip"),
-    encryption: z
-      .enum(["bucket", "AES256", "aws:kms"])
-      .describe("Encryption by the store: as the bucket is configured, or required for each object")
-      .default("bucket"),
-    kmsKeyId: z
-      .string()
-      .regex(/^[\w:/-]+$/, "is not the ID or ARN of a key")
-      .optional()
-      .describe("Key for `encryption` `aws:kms`. The account's key for S3 if omitted"),
+    encryption: encryptionFields.encryption.describe("Alias of `objectStore.encryption`"),
+    kmsKeyId: encryptionFields.kmsKeyId.describe("Alias of `objectStore.kmsKeyId`"),
     parallel: count(1, 32)
       .describe("Parts of a base backup, and WAL files, that are transferred at the same time")
       .default(2),
@@ -63,15 +57,8 @@ export const postgresqlBackup = z
       { cpu: "1", memory: "512Mi" },
     ),
   })
+  .superRefine(keyFitsEncryption)
   .superRefine((given, context) => {
-    if (given.kmsKeyId !== undefined && given.encryption !== "aws:kms") {
-      context.addIssue({
-        code: "custom",
-        path: ["encryption"],
-        message: "does not use postgresql.backup.kmsKeyId, which is set",
-        params: { suggestion: "aws:kms" },
-      });
-    }
     if (given.maxWalAge * 60 < given.archiveTimeout) {
       context.addIssue({
         code: "custom",

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { cluster } from "./cluster.ts";
 import { debezium } from "./debezium.ts";
+import { aliasFitsEncryption, withEncryptionOfAlias } from "./encryption.ts";
 import { eventsFitBrokers } from "./event-sizes.ts";
 import { images } from "./images.ts";
 import { implementationsFit } from "./implementations.ts";
@@ -38,6 +39,8 @@ export const settingsSchema = z
   .superRefine(eventsFitBrokers)
   .superRefine(poolersFitServer)
   .superRefine(imagesFitOperators)
-  .superRefine(kafkaFitsImplementation);
+  .superRefine(kafkaFitsImplementation)
+  .superRefine(aliasFitsEncryption)
+  .overwrite(withEncryptionOfAlias);
 
 export type Settings = z.output<typeof settingsSchema>;

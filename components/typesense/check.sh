@@ -10,7 +10,7 @@ for name in "${names[@]}"; do
   logs="kubectl logs --namespace nx-search $pod --container peers"
   read -r address _ < <(timeout 2 getent ahostsv4 "$name") || address=''
   if [ -z "$address" ] || ! look "$address"; then
-    problems+=("$pod does not answer. See why: $logs")
+    problems+=("$pod does not answer. See why: $logs. If it hangs: kubectl delete pod --namespace nx-search $pod")
     continue
   fi
   if [ -n "$leader" ]; then leading=$leader; fi
@@ -20,7 +20,9 @@ for name in "${names[@]}"; do
     problems+=("$pod has no data: its volume is new or was lost. The leader fills it, if there is one. See its log: $logs")
   fi
 done
-if [ -z "$leading" ]; then
+if [ -z "$leading" ] && [ $((2 * filled)) -gt ${#names[@]} ]; then
+  problems+=("no node leads: nothing can be written. Enough nodes answer to elect one, which takes up to a minute")
+elif [ -z "$leading" ]; then
   text="no node leads: nothing can be written. $filled of ${#names[@]} nodes answer and have data, and more than half are"
   problems+=("$text needed: bring back the others. If their volumes are lost: docs/operations.md, \"When a volume is lost\"")
 fi

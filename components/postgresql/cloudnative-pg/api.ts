@@ -46,16 +46,6 @@ interface Probe {
   readonly failureThreshold: number;
 }
 
-interface ManagedRole {
-  readonly name: string;
-  readonly ensure: "present";
-  readonly login: boolean;
-  readonly createdb: boolean;
-  readonly inherit: boolean;
-  readonly connectionLimit: number;
-  readonly passwordSecret: Reference;
-}
-
 export interface ClusterSpec {
   readonly instances: number;
   readonly imageName: string;
@@ -66,7 +56,6 @@ export interface ClusterSpec {
   readonly enableSuperuserAccess: boolean;
   readonly superuserSecret: Reference;
   readonly managed: {
-    readonly roles: readonly ManagedRole[];
     readonly services: { readonly disabledDefaultServices: readonly ("ro" | "r")[] };
   };
   readonly certificates: { readonly serverAltDNSNames: readonly string[] };

@@ -7,14 +7,13 @@ select format(
   'WAL is not archived since %s: %s files wait. Writes go on until the volume is full, and it is archived by itself '
   'when the object store is back. Cause: kubectl logs --namespace nx-persistent --selector '
   'cnpg.io/cluster=%s,cnpg.io/instanceRole=primary --container plugin-barman-cloud --tail 5. %sSee docs/backups.md',
-  to_char(coalesce(last_archived_time, since) at time zone 'UTC', 'YYYY-MM-DD HH24:MI:SS "UTC"'),
+  to_char(since at time zone 'UTC', 'YYYY-MM-DD HH24:MI:SS "UTC"'),
   files,
   current_setting('cluster_name'),
   case when last_archived_time is null then 'If it says "Expected empty archive", the directory has backups of an earlier '
     'cluster: set objectStore.path to an empty one. ' else '' end
 )
 from waiting, pg_stat_archiver
-where files > 0 and (
-  last_failed_time > coalesce(last_archived_time, '-infinity')
-  or since < now() - make_interval(mins => :minutes)
-);
+-- A failover makes the archiver fail for a moment, without a fault of the store.
+where since < now() - case when last_failed_time > coalesce(last_archived_time, '-infinity') then interval '30 seconds'
+                           else make_interval(mins => :minutes) end;

@@ -3,6 +3,7 @@ import { checksum } from "../../kubernetes/config-files.ts";
 import { proxyEnvironment } from "../../object-store/proxy.ts";
 import { caKey, loginKeys } from "../../object-store/secret-keys.ts";
 import type { ClusterSpec } from "./api.ts";
+import { projected } from "./names.ts";
 
 export const barmanPlugin = "barman-cloud.cloudnative-pg.io";
 
@@ -55,12 +56,19 @@ export interface ObjectStoreSpec {
 export const directory = ({ path }: Pick<ObjectStoreInUse, "path">): string =>
   [path, "postgresql"].filter((part) => part !== "").join("/");
 
-/** What the AWS library reads from the environment. */
-export function storeEnvironment(store: ObjectStoreInUse): Readonly<Record<string, string>> {
+/** Configuration of the AWS library for `objectStore.virtualHosted`. */
+export const virtualHostedFile = "virtual-hosted.ini";
+
+/**
+ * What the AWS library reads from the environment.
+ * @param folder where the container has {@link virtualHostedFile}
+ */
+export function storeEnvironment(store: ObjectStoreInUse, folder: string): Readonly<Record<string, string>> {
   const { region, endpoint } = store;
   return {
     ...proxyEnvironment(store),
     AWS_DEFAULT_REGION: region,
+    ...(store.virtualHosted && { AWS_CONFIG_FILE: `${folder}/${virtualHostedFile}` }),
     // Many S3-compatible stores refuse the checksums that newer AWS libraries add to every request.
     ...(endpoint !== undefined && {
       AWS_REQUEST_CHECKSUM_CALCULATION: "when_required",
@@ -75,7 +83,8 @@ export function objectStoreSpec(
   backup: PostgresqlBackupSettings,
   secret: string | undefined,
 ): ObjectStoreSpec {
-  const { compression, encryption, kmsKeyId, parallel, retention, resources } = backup;
+  const { encryption, kmsKeyId } = store;
+  const { compression, parallel, retention, resources } = backup;
   const transfer = {
     ...(compression !== "none" && { compression }),
     ...(encryption !== "bucket" && { encryption }),
@@ -104,7 +113,7 @@ export function objectStoreSpec(
     },
     retentionPolicy: retention,
     instanceSidecarConfiguration: {
-      env: Object.entries(storeEnvironment(store)).map(([name, value]) => ({ name, value })),
+      env: Object.entries(storeEnvironment(store, projected)).map(([name, value]) => ({ name, value })),
       // How often old backups are deleted, and how old `npm run backups` can be about the first moment to recover to.
       retentionPolicyIntervalSeconds: 1800,
       resources,
@@ -124,10 +133,13 @@ export const sidecarAnnotation = ({ configuration, instanceSidecarConfiguration 
 
 /**
  * How updates replace the pod of a primary that archives in the store. After a switchover, the former primary first archives
- * the rest of its WAL. Its pod has the certificate authority of its creation, so with another one it would try for ever.
+ * the rest of its WAL. Its pod has the certificate authority and the style of addresses of its creation: with others it would try for ever.
  */
-export const primaryUpdateMethod = ({ caSecret }: ObjectStoreInUse): ClusterSpec["primaryUpdateMethod"] =>
-  caSecret === undefined ? "switchover" : "restart";
+export const primaryUpdateMethod = ({
+  caSecret,
+  virtualHosted,
+}: ObjectStoreInUse): ClusterSpec["primaryUpdateMethod"] =>
+  caSecret === undefined && !virtualHosted ? "switchover" : "restart";
 
 /** Parameters of PostgreSQL that the archive needs. */
 export const archiveParameters = ({ archiveTimeout }: PostgresqlBackupSettings): Readonly<Record<string, string>> => ({

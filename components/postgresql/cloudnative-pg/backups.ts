@@ -10,7 +10,14 @@ import { loginSecret, loginValues } from "../../object-store/login.ts";
 import { keyedDigest } from "../../passwords/digest.ts";
 import { apiVersion } from "./api.ts";
 import { backupOwner } from "./backup-owner.ts";
-import { barmanPlugin, limitAnnotations, objectStoreName, objectStoreSpec, sidecarAnnotation } from "./backup-store.ts";
+import {
+  barmanPlugin,
+  limitAnnotations,
+  objectStoreName,
+  objectStoreSpec,
+  sidecarAnnotation,
+  virtualHostedFile,
+} from "./backup-store.ts";
 import type { PlannedCluster } from "./clusters.ts";
 import { namespace } from "./names.ts";
 import { checkJob, ownerAnnotation, storeCheckPod } from "./store-check.ts";
@@ -28,6 +35,8 @@ export interface BackupsArgs {
   readonly key: pulumi.Output<string>;
   /** Refuse to delete the `ObjectStore` and the login. */
   readonly protect: boolean;
+  /** Makes the network policies that lead to the store, after the check: until then, those to a working store must stay. */
+  readonly allowStore: (checked: pulumi.Resource) => readonly pulumi.Resource[];
   /** Created when the plugin works. */
   readonly operatorReady: readonly pulumi.Resource[];
 }
@@ -36,8 +45,8 @@ export interface BackupsArgs {
 export class Backups extends pulumi.ComponentResource {
   /** Created when backups can be written. */
   readonly ready: readonly pulumi.Resource[];
-  /** Created when the object store has accepted the settings. */
-  readonly checked: pulumi.Resource;
+  /** Created when the object store has accepted the settings, and pods may reach it. */
+  readonly checked: readonly pulumi.Resource[];
   /** Annotations for clusters that archive here. */
   readonly clusterAnnotations: Readonly<Record<string, string>>;
   readonly #settings: PostgresqlBackupSettings;
@@ -48,19 +57,21 @@ export class Backups extends pulumi.ComponentResource {
     const own = { parent: this };
     this.#settings = settings;
     const login = this.#login(store, key);
-    const files = readFiles(import.meta.dirname, [checkJob.script]);
+    const files = readFiles(import.meta.dirname, [checkJob.script, virtualHostedFile]);
     const scripts = configMap(checkJob.name, { namespace }, files, own);
     const pod = storeCheckPod({
       store,
-      settings,
       clusters: settings.enabled ? clusters.map((each) => each.name) : [],
       image,
       pool,
       owner: backupOwner(`${name}-owner`, args.api, own),
       secret: login.checked,
-      checksums: { files: checksum(files), ...(login.checksum && { login: login.checksum }) },
+      checksums: {
+        files: checksum({ ...files, access: JSON.stringify(store.access) }),
+        ...(login.checksum && { login: login.checksum }),
+      },
     });
-    this.checked = initJob(
+    const check = initJob(
       checkJob.name,
       { namespace, pod, deadline: checkJob.deadline },
       // A layer that was taken over keeps its mark in the store.
@@ -70,9 +81,9 @@ export class Backups extends pulumi.ComponentResource {
         ignoreChanges: [`spec.template.metadata.annotations["${ownerAnnotation}"]`],
       },
     );
+    this.checked = [check, ...args.allowStore(check)];
     const used =
-      login.values &&
-      opaqueSecret(loginSecret, { namespace }, login.values, { ...own, protect, dependsOn: [this.checked] });
+      login.values && opaqueSecret(loginSecret, { namespace }, login.values, { ...own, protect, dependsOn: [check] });
     const spec = objectStoreSpec(store, settings, login.name);
     this.clusterAnnotations = sidecarAnnotation(spec);
     const objectStore = new k8s.apiextensions.CustomResource(
@@ -91,7 +102,7 @@ export class Backups extends pulumi.ComponentResource {
         },
         spec,
       },
-      { ...own, protect, dependsOn: [...args.operatorReady, this.checked, ...(used ? [used] : [])] },
+      { ...own, protect, dependsOn: [...args.operatorReady, ...this.checked, ...(used ? [used] : [])] },
     );
     this.ready = [objectStore];
     this.registerOutputs();

@@ -6,6 +6,7 @@ reason of a failure: it becomes the termination message of the container.
 
 import os
 import pathlib
+import re
 import sys
 
 import boto3
@@ -24,27 +25,32 @@ LOGIN = os.environ.get("LOGIN") or None
 CA = os.environ.get("CA") or None
 PLACE = ENDPOINT or "Amazon S3 of region " + os.environ["AWS_DEFAULT_REGION"]
 
+# A bucket's policy that demands encryption denies access too.
+DENIED = ("credentials or objectStore.encryption", f"the login may not read, write and delete objects in bucket {BUCKET}")
+
 # Setting and reason, by the store's error code.
 CODES = {
     "InvalidAccessKeyId": ("credentials", "it does not know the access key"),
     "XAdminUserNotFound": ("credentials", "it does not know the access key"),
     "SignatureDoesNotMatch": ("credentials", "the secret key does not belong to the access key"),
     "NoSuchBucket": ("bucket", f"it has no bucket {BUCKET}"),
-    "AccessDenied": ("credentials", f"the login may not read, write and delete objects in bucket {BUCKET}"),
-    "403": ("credentials", f"the login may not read, write and delete objects in bucket {BUCKET}"),
+    "AccessDenied": DENIED,
+    "403": DENIED,
     "PermanentRedirect": ("region", f"bucket {BUCKET} is in another region"),
     "AuthorizationHeaderMalformed": ("region", f"bucket {BUCKET} is in another region"),
-    "KMS.NotFoundException": ("postgresql.backup.kmsKeyId", "the key does not exist"),
+    "KMS.NotFoundException": ("kmsKeyId", "the key does not exist"),
     "RequestTimeTooSkewed": ("endpoint", "the clocks of the node and of the store differ"),
 }
 
+# The setting, by words in an answer that has another code.
+WORDS = {"virtualHosted": r"virtual.?host|path.?style|SecondLevelDomain|InvalidPathAccess", "encryption": "encrypt"}
+
 
 def fail(setting, reason):
-    name = setting if setting.startswith("postgresql.") else "objectStore." + setting
     # The store's message may have several lines.
     sys.exit(
-        f"backups cannot be written to {PLACE}: {' '.join(reason.split())}. Fix the setting {name}, then run the update again"
-        " (docs/backups.md, The store)"
+        f"backups cannot be written to {PLACE}: {' '.join(reason.split())}. Fix the setting objectStore.{setting},"
+        " then run the update again (docs/backups.md, The store)"
     )
 
 
@@ -52,7 +58,9 @@ def explain(error):
     if isinstance(error, exceptions.ClientError):
         details = error.response.get("Error", {})
         answer = [details.get(part) for part in ("Code", "Message")]
-        fail(*CODES.get(answer[0], ("endpoint", "it answers " + ": ".join(filter(None, answer)))))
+        said = ": ".join(filter(None, answer))
+        setting = next((name for name, words in WORDS.items() if re.search(words, said, re.IGNORECASE)), "endpoint")
+        fail(*CODES.get(answer[0], (setting, "it answers " + said)))
     if isinstance(error, exceptions.NoCredentialsError):
         fail("credentials", "the pod has no role: pods.serviceAccount.annotations must name one")
     if isinstance(error, exceptions.SSLError):

@@ -4,7 +4,7 @@ import { database, roles } from "../names.ts";
 import { specified, vanishedClients } from "../parameters.ts";
 import type { Bootstrap, ClusterSpec, ExternalCluster, Plugin } from "./api.ts";
 import { archiveParameters } from "./backup-store.ts";
-import { namespace, services } from "./names.ts";
+import { namespace, projected, services } from "./names.ts";
 
 /** What backups and recovery add to a cluster. */
 export interface ClusterBackup {
@@ -33,13 +33,10 @@ export interface ClusterArgs {
   readonly primaryUpdateMethod?: ClusterSpec["primaryUpdateMethod"];
 }
 
-/** Where the operator mounts what `projectedVolumeTemplate` names. */
-const scripts = "/projected";
-
 /** Command in a server's container that prints what is wrong with the cluster. */
 export const clusterCheck = (settings: PostgresqlSettings) => [
   "sh",
-  `${scripts}/check.sh`,
+  `${projected}/check.sh`,
   String(settings.instances),
   String(settings.synchronousReplicas),
   String(settings.backup.maxWalAge),
@@ -110,22 +107,13 @@ export function clusterSpec(args: ClusterArgs): ClusterSpec {
     enableSuperuserAccess: true,
     superuserSecret: { name: secrets.superuser },
     managed: {
-      roles: [
-        {
-          name: roles.app,
-          ensure: "present",
-          login: true,
-          createdb: true,
-          inherit: true,
-          connectionLimit: -1,
-          passwordSecret: { name: secrets.app },
-        },
-      ],
+      // No managed role: the operator would revoke what others grant it. It sets the password of the database's owner anyway.
       // Applications use the Services of the stack.
       services: { disabledDefaultServices: ["ro", "r"] },
     },
     certificates: {
-      serverAltDNSNames: [services.primary, services.replica].flatMap((service) => [
+      // The poolers show the servers' certificate.
+      serverAltDNSNames: Object.values(services).flatMap((service) => [
         service,
         `${service}.${namespace}`,
         `${service}.${namespace}.svc`,

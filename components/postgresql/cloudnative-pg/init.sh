@@ -1,6 +1,7 @@
 #!/bin/sh
-# Completes the database on the primary, as superuser: owners of all objects. Runs again with each new password, and ends
-# when every role can log in with its password, so that whatever waits for it finds them valid. Idempotent.
+# Completes the database on the primary, as superuser: the application's right to create databases, and owners of all objects.
+# Runs again with each new password, and ends when every role can log in with its password, so that whatever waits for it finds
+# them valid. Idempotent.
 set -eu
 here=$(dirname "$0")
 # The application can leave objects in its database that are called like PostgreSQL's own: only these must be found.
@@ -25,4 +26,5 @@ await() {
 
 await superuser
 await app
-as superuser psql --no-psqlrc --quiet --tuples-only --output=/dev/null --set=ON_ERROR_STOP=1 --file="$here/ownership.sql"
+echo 'alter role :"app" createdb' | as superuser psql --no-psqlrc --quiet --tuples-only --output=/dev/null --set=ON_ERROR_STOP=1 \
+  --set=app="$(cat "$CREDENTIALS/app/username")" --file=- --file="$here/ownership.sql"

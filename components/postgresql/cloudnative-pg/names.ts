@@ -21,3 +21,6 @@ export const port = 5432;
 
 /** The query for the pods, Jobs and volume claims that the operator has made for a cluster. */
 export const partsOf = (cluster: string) => `labelSelector=cnpg.io/cluster%3D${cluster}`;
+
+/** Where the operator mounts what `projectedVolumeTemplate` names, also in the sidecar of backups. */
+export const projected = "/projected";

@@ -2,7 +2,7 @@ import type * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
 import type { ClusterApi } from "../../cluster/api.ts";
-import type { NodePool, ObjectStoreInUse, PgBouncerSettings, PostgresqlSettings } from "../../settings/index.ts";
+import type { NodePool, PgBouncerSettings, PostgresqlSettings } from "../../settings/index.ts";
 import type { Connection } from "../../contract/connection.ts";
 import { serviceHost } from "../../contract/names.ts";
 import type { PostgresqlStore, SharedVariables } from "../../contract/stores.ts";
@@ -15,8 +15,8 @@ import { RoleSecret } from "../../passwords/role-secret.ts";
 import { database, roles } from "../names.ts";
 import { timezone } from "../parameters.ts";
 import type { ClusterSpec, DatabaseSpec, PoolerSpec } from "./api.ts";
-import { primaryUpdateMethod } from "./backup-store.ts";
-import { Backups } from "./backups.ts";
+import { primaryUpdateMethod, virtualHostedFile } from "./backup-store.ts";
+import { Backups, type BackupsArgs } from "./backups.ts";
 import { clusterSpec } from "./cluster.ts";
 import { hibernation, plannedClusters, type PlannedCluster } from "./clusters.ts";
 import { connectionsOf } from "./connections.ts";
@@ -59,7 +59,7 @@ export interface PostgresqlOnCloudNativePgArgs {
   /** The clusters that exist already. */
   readonly live: LiveClusters;
   /** Where backups are, and the image of the plugin's sidecar. @default no backups */
-  readonly backups?: { readonly store: ObjectStoreInUse; readonly image: string };
+  readonly backups?: Pick<BackupsArgs, "store" | "image" | "allowStore">;
 }
 
 /**
@@ -102,7 +102,12 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     this.app = secretOf(roles.app, this.pooled, version.nx_seller_operator, `${name}-app-secret`);
     const secrets = { superuser: this.superuser.secretName, app: this.app.secretName };
 
-    const checks = readFiles(import.meta.dirname, ["check.sh", "check-pooler.sh", "archive-problems.sql"]);
+    const checks = readFiles(import.meta.dirname, [
+      "check.sh",
+      "check-pooler.sh",
+      "archive-problems.sql",
+      virtualHostedFile,
+    ]);
     const scripts = configMap(scriptsName, { namespace }, checks, own);
     const backups =
       args.backups &&
@@ -120,7 +125,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
         },
         own,
       );
-    this.objectStoreChecked = backups ? [backups.checked] : [];
+    this.objectStoreChecked = backups?.checked ?? [];
     const first = [...args.operatorReady, scripts, this.superuser, this.app, ...(backups?.ready ?? [])];
     const make = (plan: PlannedCluster, dependsOn: readonly pulumi.Resource[]) => {
       const { cluster, ready } = this.#cluster(plan, args, secrets, dependsOn, backups);

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { settingAt } from "../../settings/commands.ts";
-import type { NodePool, ObjectStoreInUse, PostgresqlBackupSettings } from "../../settings/index.ts";
+import type { NodePool, ObjectStoreInUse } from "../../settings/index.ts";
 import { configFiles, secretFiles, type EnvironmentValue, type JobPodArgs } from "../../kubernetes/pod.ts";
 import { caKey } from "../../object-store/secret-keys.ts";
 import { directory, storeEnvironment } from "./backup-store.ts";
@@ -22,7 +22,6 @@ const ca = "/ca";
 
 export interface StoreCheckArgs {
   readonly store: ObjectStoreInUse;
-  readonly settings: PostgresqlBackupSettings;
   readonly image: string;
   readonly pool: NodePool;
   /** Names of the PostgreSQL clusters that archive in the store. */
@@ -35,9 +34,8 @@ export interface StoreCheckArgs {
 }
 
 /** The pod of the Job. It needs what the sidecar of each instance needs, and fails with the reason in plain words. */
-export function storeCheckPod({ store, settings, clusters, owner, secret, ...args }: StoreCheckArgs): JobPodArgs {
-  const { bucket, endpoint, caSecret, takeOver } = store;
-  const { encryption, kmsKeyId } = settings;
+export function storeCheckPod({ store, clusters, owner, secret, ...args }: StoreCheckArgs): JobPodArgs {
+  const { bucket, endpoint, caSecret, takeOver, encryption, kmsKeyId } = store;
   const optional: Readonly<Record<string, string | undefined>> = {
     ENDPOINT: endpoint,
     TAKE_OVER: takeOver,
@@ -53,7 +51,7 @@ export function storeCheckPod({ store, settings, clusters, owner, secret, ...arg
     SETTING: settingAt("objectStore.path"),
     LOGIN: secret && mounts.login,
     OWNER: { field: `metadata.annotations['${ownerAnnotation}']` },
-    ...storeEnvironment(store),
+    ...storeEnvironment(store, mounts.scripts),
     ...optional,
   };
   return {

@@ -65,8 +65,14 @@ def given_up(cluster):
     if annotations.get("cnpg.io/fencedInstances", "[]") not in ("", "[]"):
         return None
     primary, target = status.get("currentPrimary"), status.get("targetPrimary")
-    # The operator sets both only after it has found that no acknowledged commit would be lost.
+    # With synchronous replicas, the operator sets both only after it has found that no acknowledged commit would be lost.
     return primary if status.get("phase") == "Failing over" and target and target != primary else None
+
+
+def patience_for(cluster):
+    """Without synchronous replicas, a primary that answers again has commits that no other server has: it may send them first."""
+    spec = cluster["spec"]
+    return PATIENCE + (0 if "synchronous" in spec["postgresql"] else spec["switchoverDelay"])
 
 
 def hanging(pod):
@@ -101,19 +107,20 @@ def look(since):
         if not found:
             continue
         pod, container = found
+        patience = patience_for(cluster)
         seen[container] = since.get(container, now)
         if container not in since:
             name = pod["metadata"]["name"]
-            log(f"{name} has failed, and still runs. If it does not stop within {PATIENCE:g} s, its pod is deleted")
-        if now - seen[container] >= PATIENCE:
-            delete(pod)
+            log(f"{name} has failed, and still runs. If it does not stop within {patience:g} s, its pod is deleted")
+        if now - seen[container] >= patience:
+            delete(pod, patience)
             break
     return seen
 
 
-def delete(pod):
+def delete(pod, patience):
     name, uid, version = (pod["metadata"][key] for key in ("name", "uid", "resourceVersion"))
-    log(f"{name} hangs: it has not stopped within {PATIENCE:g} s, and no other server can take over before")
+    log(f"{name} hangs: it has not stopped within {patience:g} s, and no other server can take over before")
     # PostgreSQL gets a second, since it does not react anyway. Nothing is deleted if the pod has changed since it was read.
     call(
         "DELETE",

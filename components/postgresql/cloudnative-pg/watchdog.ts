@@ -12,9 +12,9 @@ const { namespace } = watchdog;
 const script = "watchdog.py";
 
 /**
- * Seconds after the operator's decision in which a failed primary may stop by itself. The operator asks for an immediate
- * shutdown: PostgreSQL kills processes that do not end within five seconds. With the 20 seconds that the operator needs to
- * notice the failure and the 20 of a promotion, writes pause for about a minute.
+ * Seconds after the operator's decision in which a failed primary may stop by itself; without synchronous replicas, after the
+ * operator's own `switchoverDelay`. With the 20 seconds that the operator needs to notice the failure and the 20 of a promotion,
+ * writes pause for about a minute.
  */
 const patience = 20;
 

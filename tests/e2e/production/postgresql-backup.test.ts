@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Result } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
+import { kubectl } from "../support/kubernetes.ts";
 import { tryLaunch } from "../support/launcher.ts";
 import { secretData } from "../support/postgresql.ts";
 import { session } from "../support/session.ts";
@@ -41,9 +42,9 @@ describe("while the object store is away", () => {
     await stopStore();
     await sqlIn(await primaryOf(server), "insert into public.backup_test values (1)");
     await sqlIn(await primaryOf(server), "select pg_switch_wal()");
-    const failing = async () =>
-      (await sqlIn(await primaryOf(server), "select last_failed_time > last_archived_time from pg_stat_archiver")) ===
-      "t";
+    const hasFailedForLong = `select from pg_stat_archiver, pg_ls_archive_statusdir()
+      where last_failed_time > last_archived_time and name like '%.ready' and modification < now() - interval '30 seconds'`;
+    const failing = async () => (await sqlIn(await primaryOf(server), `select exists (${hasFailedForLong})`)) === "t";
     await Promise.all([
       eventually(failing, { timeout: 120 }),
       ...byJobs.map(({ cronJob }) => backUp(cronJob, "while-away", "Failed")),
@@ -77,6 +78,16 @@ describe("while the object store is away", () => {
     await Promise.all(byJobs.map(({ cronJob }) => backUp(cronJob, "when-back", "Complete")));
     await eventually(async () => (await backups()).code === 0, { timeout: 120, interval: 3 });
   });
+});
+
+test("an update with a wrong way to the store fails, and leaves the archive its network policy", async () => {
+  await configure("objectStore.access.namespace", "default");
+  const { code, stdout, stderr } = await tryPulumi(["up", "--yes", "--skip-preview"]);
+  await configure("objectStore.access.namespace", "object-store");
+  expect(code).not.toBe(0);
+  expect(stdout + stderr).toContain("Fix the setting objectStore.access");
+  const policy = ["networkpolicy", "allow-postgresql-to-object-store", "--namespace=nx-persistent"];
+  expect(await kubectl(["get", ...policy, "--output=jsonpath={.spec.egress[0].to}"])).toContain("object-store");
 });
 
 describe("an update with a wrong login", () => {

@@ -4,7 +4,7 @@ import { removeClients, startClients } from "../support/clients.ts";
 import { eventually } from "../support/eventually.ts";
 import { hosts, type Login, passwordOf, query, tryQuery } from "../support/postgresql.ts";
 import { configure, pulumi } from "../support/stack.ts";
-import { clientImage, serverPods } from "../support/production/cluster.ts";
+import { clientImage, serverPods, sql } from "../support/production/cluster.ts";
 
 const client = { namespace: "nx-backend", name: "rotation-client", image: clientImage };
 /** Applications do not reach the servers past the poolers. This pod has what servers may reach. */
@@ -32,11 +32,13 @@ beforeAll(async () => {
   await query(client, await operator(hosts.pgbouncer), "create table rotated (id int primary key)");
   old = { app: await passwordOf(user), superuser: await passwordOf("postgres") };
   serversBefore = await names();
+  await sql(`grant pg_monitor to ${user}`);
   for (const version of versions) await configure(version, "7");
   await pulumi("up", "--yes", "--skip-preview");
 });
 afterAll(async () => {
   events.stop();
+  await sql(`revoke pg_monitor from ${user}`);
   await query(client, await operator(hosts.pgbouncer), "drop table if exists rotated");
   await Promise.all([removeClients(), removeApplication()]);
 });
@@ -69,6 +71,10 @@ describe("rotating the passwords of all roles in one update", () => {
       },
       { timeout: 120 },
     );
+  });
+
+  test("keeps a role that somebody has granted to the application's login", async () => {
+    expect(await sql(`select pg_has_role('${user}', 'pg_monitor', 'member')`)).toBe("t");
   });
 
   test("restarts no server", async () => {

@@ -15,6 +15,7 @@ export default inOrder({
     "kafka.test.ts",
     "destroy.test.ts",
     "quickstart.test.ts",
+    "given-namespaces.test.ts",
     "upgrade.test.ts",
     "interrupted-up.test.ts",
     "hand-made.test.ts",

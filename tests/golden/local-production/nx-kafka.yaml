@@ -339,6 +339,8 @@ StatefulSet nx-broker/nx-kafka (not in production):
   apiVersion: apps/v1
   kind: StatefulSet
   metadata:
+    annotations:
+      pulumi.com/waitFor: jsonpath={.metadata.labels.bana\.data/awaited}
     labels:
       app.kubernetes.io/managed-by: pulumi
       app.kubernetes.io/name: kafka

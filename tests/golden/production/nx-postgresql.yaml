@@ -39,6 +39,14 @@ Cluster nx-persistent/nx-postgresql (not in staging):
         - nx-postgresql-replica.nx-persistent
         - nx-postgresql-replica.nx-persistent.svc
         - nx-postgresql-replica.nx-persistent.svc.cluster.local
+        - nx-pgbouncer
+        - nx-pgbouncer.nx-persistent
+        - nx-pgbouncer.nx-persistent.svc
+        - nx-pgbouncer.nx-persistent.svc.cluster.local
+        - nx-pgbouncer-session
+        - nx-pgbouncer-session.nx-persistent
+        - nx-pgbouncer-session.nx-persistent.svc
+        - nx-pgbouncer-session.nx-persistent.svc.cluster.local
     enablePDB: true
     enableSuperuserAccess: true
     ephemeralVolumesSizeLimit:
@@ -51,15 +59,6 @@ Cluster nx-persistent/nx-postgresql (not in staging):
     instances: 3
     logLevel: info
     managed:
-      roles:
-        - connectionLimit: -1
-          createdb: true
-          ensure: present
-          inherit: true
-          login: true
-          name: nx_seller_operator
-          passwordSecret:
-            name: nx-postgresql-app-secret
       services:
         disabledDefaultServices:
           - ro
@@ -154,7 +153,7 @@ ConfigMap nx-persistent/nx-pgbouncer (in staging only): null
 ConfigMap nx-persistent/nx-postgresql-init (not in staging):
   apiVersion: v1
   data:
-    init.sh: components/postgresql/cloudnative-pg/init.sh 1468ddd2dad0
+    init.sh: components/postgresql/cloudnative-pg/init.sh 941e80a91d07
     ownership.sql: components/postgresql/ownership.sql 8e4306bdda7d
   kind: ConfigMap
   metadata:
@@ -196,15 +195,18 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.stop.sh:
     staging: components/postgresql/statefulset/stop.sh 65d9bd731064
   data.archive-problems.sql:
-    other: components/postgresql/cloudnative-pg/archive-problems.sql 8d18b88956d4
+    other: components/postgresql/cloudnative-pg/archive-problems.sql 43790c327523
   data.check-pooler.sh:
     other: components/postgresql/cloudnative-pg/check-pooler.sh 274cb9acd5e9
+  data.virtual-hosted.ini:
+    other: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
   metadata.labels.app.kubernetes.io/name:
     staging: postgresql
 ConfigMap nx-persistent/nx-postgresql-store-check (not in staging):
   apiVersion: v1
   data:
-    check-object-store.py: components/postgresql/cloudnative-pg/check-object-store.py d17aed37d36d
+    check-object-store.py: components/postgresql/cloudnative-pg/check-object-store.py 715028acdb69
+    virtual-hosted.ini: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
   kind: ConfigMap
   metadata:
     labels:
@@ -215,7 +217,7 @@ ConfigMap nx-persistent/nx-postgresql-store-check (not in staging):
 ConfigMap nx-persistent/nx-postgresql-watchdog (not in staging):
   apiVersion: v1
   data:
-    watchdog.py: components/postgresql/cloudnative-pg/watchdog.py 248455dd6b5e
+    watchdog.py: components/postgresql/cloudnative-pg/watchdog.py 6646a3ef845e
   kind: ConfigMap
   metadata:
     labels:
@@ -297,7 +299,7 @@ Deployment nx-persistent/nx-postgresql-watchdog (not in staging):
     template:
       metadata:
         annotations:
-          checksum/files: 248455dd6b5e4971a91bbf115ddee66c407bc7d02a6aa1a8148dcf962f3c9bb3
+          checksum/files: 6646a3ef845ea8ea2168d9a28efaaa95853af53a44a0663d2c853897bce4aca1
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: nx-postgresql-watchdog
@@ -408,7 +410,7 @@ Job nx-persistent/nx-postgresql-init (not in staging):
         annotations:
           checksum/app: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
           checksum/cluster: nx-postgresql
-          checksum/files: cd675dbe227a286bbe9405b1ad7824d0745e62ee7f07bbc8301ba80efa77b06e
+          checksum/files: ad73711bb64d7e3f9c2ea52c1192ba535edd0fa77f30022ec0043db317f8f8ec
           checksum/superuser: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -496,7 +498,7 @@ Job nx-persistent/nx-postgresql-store-check (not in staging):
     template:
       metadata:
         annotations:
-          checksum/files: d17aed37d36d34fbfc4ea31b79b26147da8b3918b1ff5683a3ce5c9b46310656
+          checksum/files: 9e240d5053793710b18bc599389028c300db33ab847a1ec5242019f17e8e2998
           checksum/owner: id-of-nx-postgresql-backups-owner
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -522,6 +522,8 @@ StatefulSet nx-broker/nx-redis-exporter (not in staging):
   apiVersion: apps/v1
   kind: StatefulSet
   metadata:
+    annotations:
+      pulumi.com/waitFor: jsonpath={.metadata.labels.bana\.data/awaited}
     labels:
       app.kubernetes.io/managed-by: pulumi
       app.kubernetes.io/name: nx-redis-exporter

@@ -2,7 +2,7 @@ ConfigMap nx-search/nx-typesense (not in staging):
   apiVersion: v1
   data:
     alive.sh: components/typesense/alive.sh e2f1314b81c3
-    check.sh: components/typesense/check.sh 22c1650464ff
+    check.sh: components/typesense/check.sh e9c17ddd7dbf
     elect.sh: components/typesense/elect.sh 45623490a14a
     http.sh: components/typesense/http.sh 8ce6a2bd6b9c
     names: |
@@ -474,6 +474,8 @@ Deployment nx-search/nx-typesense-exporter (not in staging):
   apiVersion: apps/v1
   kind: Deployment
   metadata:
+    annotations:
+      pulumi.com/waitFor: jsonpath={.metadata.labels.bana\.data/awaited}
     labels:
       app.kubernetes.io/managed-by: pulumi
       app.kubernetes.io/name: nx-typesense-exporter

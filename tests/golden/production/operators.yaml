@@ -212,6 +212,8 @@ Deployment cnpg-system/barman-cloud (not in staging):
   apiVersion: apps/v1
   kind: Deployment
   metadata:
+    annotations:
+      pulumi.com/waitFor: jsonpath={.metadata.labels.bana\.data/awaited}
     labels:
       app: barman-cloud
       app.kubernetes.io/managed-by: pulumi
@@ -310,6 +312,8 @@ Deployment cnpg-system/cnpg-controller-manager (not in staging):
   apiVersion: apps/v1
   kind: Deployment
   metadata:
+    annotations:
+      pulumi.com/waitFor: jsonpath={.metadata.labels.bana\.data/awaited}
     labels:
       app.kubernetes.io/managed-by: pulumi
       app.kubernetes.io/name: cloudnative-pg

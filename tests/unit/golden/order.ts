@@ -24,11 +24,15 @@ export function unordered(
     .map(({ later, first }) => `${idOf(later)} does not wait for ${idOf(first)}`);
 }
 
+/** Whether it is a policy that lets backups reach the object store. */
+export const leadsToStore = ({ type, name }: Planned): boolean =>
+  type.endsWith(":NetworkPolicy") && /(?<!store-check)-to-object-store$/.test(name);
+
 const rules: Readonly<Record<string, (later: Planned, first: Planned) => boolean>> = {
   "objects after their namespace": ({ inputs }, { type, name }) =>
     type.endsWith(":Namespace") && name === (inputs["metadata"] as { namespace?: string } | undefined)?.namespace,
-  "pods after all network policies": (later, first) =>
-    podMakers.has(later.type) && first.type.endsWith(":NetworkPolicy"),
+  "pods after the network policies": (later, first) =>
+    podMakers.has(later.type) && first.type.endsWith(":NetworkPolicy") && !leadsToStore(first),
   "a store after the marker that refuses another implementation": (later, first) =>
     first.name === `${later.component}-implementation`,
 };

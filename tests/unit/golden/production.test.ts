@@ -1,7 +1,7 @@
 import { expect, test } from "@jest/globals";
 import { describeCapacity } from "./capacity.ts";
-import { unordered } from "./order.ts";
-import { planOf } from "./plan.ts";
+import { leadsToStore, unordered } from "./order.ts";
+import { planOf, type Planned } from "./plan.ts";
 import { describeStack } from "./stack.ts";
 
 describeStack("production");
@@ -26,4 +26,12 @@ test("Kafka is created after the pools of its nodes, and deleted before them", a
   const pools = resources.filter(({ type }) => type.endsWith(":KafkaNodePool")).map(({ name }) => name);
   expect(pools).toHaveLength(2);
   expect(waits.get("kubernetes:kafka.strimzi.io/v1:Kafka Kafka-nx")).toEqual(expect.arrayContaining(pools));
+});
+
+test("the ways to the object store change after its check, and before PostgreSQL uses them", async () => {
+  const plan = await planOf("production");
+  const isCheck = ({ type, name }: Planned) => type.endsWith(":Job") && name === "nx-postgresql-store-check";
+  expect(unordered(plan, (later, first) => leadsToStore(later) && isCheck(first))).toEqual([]);
+  const usesStore = ({ type }: Planned) => /:(Cluster|ObjectStore|CronJob)$/.test(type);
+  expect(unordered(plan, (later, first) => usesStore(later) && leadsToStore(first))).toEqual([]);
 });

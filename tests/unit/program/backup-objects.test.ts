@@ -1,6 +1,7 @@
 import { describe, expect, test } from "@jest/globals";
 import { commonLabels } from "../../../components/contract/names.ts";
 import { storeAccess } from "../../../components/network/ends.ts";
+import { rcloneEnvironment } from "../../../components/object-store/rclone.ts";
 import {
   directory,
   objectStoreSpec,
@@ -58,6 +59,22 @@ describe("the ObjectStore", () => {
   });
 });
 
+test.each([
+  ["objectStore", { encryption: "aws:kms", kmsKeyId: "1" }, {}],
+  ["postgresql.backup", {}, { backup: { encryption: "aws:kms", kmsKeyId: "1" } }],
+])("the encryption in %s is that of all stores' backups", (_, given, postgresql) => {
+  const { store, backup } = settingsWith(given, postgresql);
+  expect(objectStoreSpec(store, backup, "login").configuration.wal.encryption).toBe("aws:kms");
+  expect(rcloneEnvironment(store, "login")).toMatchObject({
+    RCLONE_CONFIG_STORE_SERVER_SIDE_ENCRYPTION: "aws:kms",
+    RCLONE_CONFIG_STORE_SSE_KMS_KEY_ID: "1",
+  });
+});
+
+test("two different encryptions are refused", () => {
+  expect(() => settingsWith({ encryption: "AES256" }, { backup: { encryption: "aws:kms" } })).toThrow("supersedes it");
+});
+
 describe("policies let pods reach the store", () => {
   test.each([
     [{}, { endpoint: "https://s3.amazonaws.com" }],
@@ -75,10 +92,9 @@ describe("policies let pods reach the store", () => {
 });
 
 test("the store's check has the login as files only", () => {
-  const { store, backup, pool } = settingsWith({ endpoint: "https://s3.example.com", caSecret: "ca" });
+  const { store, pool } = settingsWith({ endpoint: "https://s3.example.com", caSecret: "ca" });
   const pod = storeCheckPod({
     store,
-    settings: backup,
     clusters: ["nx-postgresql"],
     image: "image",
     pool,

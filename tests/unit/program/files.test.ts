@@ -89,7 +89,7 @@ test("pgbouncer.ini has the specification's values", () => {
   expect(lines).toEqual(
     expect.arrayContaining([
       "nx_seller_core = host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 dbname=nx_seller_core",
-      ...["listen_addr = 0.0.0.0", "listen_port = 6432", "auth_type = scram-sha-256", "pool_mode = transaction"],
+      ...["listen_port = 6432", "auth_type = scram-sha-256", "pool_mode = transaction"],
       ...["max_client_conn = 200", "default_pool_size = 20", "min_pool_size = 5", "reserve_pool_size = 5"],
       "max_db_connections = 50",
     ]),

@@ -14,8 +14,11 @@ const clusters = "/apis/postgresql.cnpg.io/v1/namespaces/nx-persistent/clusters"
 const pods = "/api/v1/namespaces/nx-persistent/pods";
 const probes = 28080;
 
+let postgresql: object;
+
 const clusterIn = ({ phase, primary, target, annotations = {} }: State) => ({
   metadata: { name: "nx-postgresql", annotations: { "cnpg.io/hibernation": "off", ...annotations } },
+  spec: { postgresql, switchoverDelay: 60 },
   status: { phase, currentPrimary: primary, targetPrimary: target },
 });
 
@@ -48,6 +51,7 @@ let log: string;
 beforeEach(() => {
   refusal = () => undefined;
   log = "";
+  postgresql = { synchronous: { number: 1 } };
   server = new ApiServer((request) => {
     const refused = refusal(request);
     if (refused !== undefined) return refused;
@@ -119,6 +123,14 @@ describe("a primary that hangs", () => {
     await looked(10);
     expect(deletions()).toEqual([]);
     expect(log).toMatch(/^nx-postgresql-2 has failed, and still runs\. .*within 60 s/);
+  });
+
+  test("has the operator's own time too, if no replica is synchronous", async () => {
+    [states, postgresql] = [[hanging], {}];
+    await start(0);
+    await looked(10);
+    expect(deletions()).toEqual([]);
+    expect(log).toContain("within 60 s");
   });
 
   test("is not deleted while every other answer is missing: nobody knows what happened meanwhile", async () => {

@@ -47,3 +47,12 @@ test.each([
 test("a known answer names the bucket", async () => {
   expect(await reasonFor("AccessDenied", "{x}")).toContain("read, write and delete objects in bucket backups. Fix");
 });
+
+test.each([
+  ["SecondLevelDomainForbidden", "Please use virtual hosted style to access.", "virtualHosted"],
+  ["PathStyleDomainForbidden", "", "virtualHosted"],
+  ["InvalidRequest", "Server-side encryption is required", "encryption"],
+  ["AccessDenied", "", "credentials or objectStore.encryption"],
+])("the answer %s names the setting that can help", async (code, message, setting) => {
+  expect(await reasonFor(code, message)).toContain(`Fix the setting objectStore.${setting},`);
+});

@@ -211,6 +211,11 @@ describe("the check", () => {
     expect(await run("check.sh", 0)).toEqual({ code: 0, output: "" });
   });
 
+  test("says that nodes which are enough for an election have no leader yet", async () => {
+    await restarted({}, {}, {});
+    expect((await run("check.sh", 0)).output).toMatch(/^no node leads: .*Enough nodes answer to elect one/);
+  });
+
   test("names the nodes that do not answer or have no data, and says that there is no leader", async () => {
     await restarted({}, undefined, { log: [0, 0] });
     const { code, output } = await run("check.sh", 0);

@@ -134,6 +134,14 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     for (const each of [database, "postgres"]) expect(functions(`not ${path}`, each)).toBe("");
   });
 
+  // As from CloudNativePG 1.31 on.
+  test("lets change data capture into a database that is closed to the public", () => {
+    pair.primary.sql(`revoke connect on database ${database} from public, cdc_user`);
+    expect(loggedIn("cdc_user", "-c", "select").output).toContain("permission denied for database");
+    expect(prepareCapture()).toEqual(well);
+    expect(loggedIn("cdc_user", "-c", "select 1").code).toBe(0);
+  });
+
   test("keeps it from the database of the exporters", () => {
     const create = "create function public.left_behind() returns void language sql as 'select'";
     expect(loggedIn(application, "--dbname=postgres", "-c", create).output).toContain("permission denied");

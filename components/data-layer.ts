@@ -145,6 +145,7 @@ export class DataLayer extends pulumi.ComponentResource {
     this.debezium = new Debezium(
       "nx-debezium",
       {
+        api,
         settings: settings.debezium,
         image: image(images.debezium),
         pools,

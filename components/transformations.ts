@@ -4,6 +4,7 @@ import type { Settings } from "./settings/index.ts";
 import type { ClusterApi } from "./cluster/api.ts";
 import { applyDomain } from "./kubernetes/dns-domain.ts";
 import { keepFieldsOfOthers } from "./kubernetes/fields-of-others.ts";
+import { releaseLeftover } from "./kubernetes/former-managers.ts";
 import { endHopelessJobs } from "./kubernetes/hopeless-jobs.ts";
 import { podMakers } from "./kubernetes/pod-makers.ts";
 import { tellPodProblems } from "./kubernetes/pod-problems.ts";
@@ -27,7 +28,10 @@ export function transformationsOf(
     ({ type, name, props, opts }) => ({ props: applyDomain(settings.cluster.domain, type, name, props), opts }),
     repairs(observed, api),
     leaveToAutoscalers(observed),
-    withHooks((type) => type.startsWith("kubernetes:"), { beforeUpdate: [keepFieldsOfOthers(api)] }),
+    withHooks((type) => type.startsWith("kubernetes:"), {
+      beforeCreate: [releaseLeftover(api)],
+      beforeUpdate: [keepFieldsOfOthers(api)],
+    }),
     withHooks((type) => podMakers.has(type), { beforeCreate: problems, beforeUpdate: problems }),
     withHooks((type) => type === "kubernetes:batch/v1:Job", { beforeCreate: [endHopelessJobs(api)] }),
     awaitRollouts(api),

@@ -1,6 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { DebeziumSettings, NodePool } from "../settings/index.ts";
+import type { ClusterApi } from "../cluster/api.ts";
 import { connectionTo, type Check, type Connection } from "../contract/connection.ts";
 import type { Credential } from "../contract/credential.ts";
 import type { CaptureStore, KafkaStore, PostgresqlStore } from "../contract/stores.ts";
@@ -23,8 +24,10 @@ import {
   workerPod,
   workerProperties,
 } from "./pods.ts";
+import { restartStalledWorkers } from "./stalled-workers.ts";
 
 export interface DebeziumArgs {
+  readonly api: ClusterApi;
   readonly settings: DebeziumSettings;
   readonly image: string;
   readonly pools: { readonly stateful: NodePool; readonly default: NodePool };
@@ -80,10 +83,13 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
     const registered = {
       "connector.json": `${JSON.stringify(connectorConfig(settings, args.postgresql), undefined, 2)}\n`,
     };
-    const config = configMap(debezium.name, debezium, { ...workerFiles, ...registered }, own);
+    // After the Job, so that it never names tables which the database has refused: the next preview compares with it.
+    const afterJob = { ...own, dependsOn: [prepared] };
+    const config = configMap(debezium.name, debezium, { ...workerFiles, ...registered }, afterJob);
 
     // The worker's interface is needed most while no change gets through, to register or resume the connector.
     service(debezium.name, { endpoint: debezium, publishNotReady: true }, own);
+    const restart = [restartStalledWorkers(args.api)];
     const worker = new k8s.apps.v1.Deployment(
       name,
       {
@@ -109,6 +115,7 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
       {
         ...own,
         dependsOn: [config, login, kafka.usersReady, prepared],
+        hooks: { beforeCreate: restart, beforeUpdate: restart },
       },
     );
     if (settings.workers > 1) disruptionBudget(metadata, debezium, own);

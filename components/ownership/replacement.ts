@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi, LiveObject, ObjectReference } from "../cluster/api.ts";
 import { deleteAndWait } from "../cluster/deletion.ts";
+import { releaseFields } from "../kubernetes/former-managers.ts";
 import { stepFor } from "./takeover-plan.ts";
 
 /** Of these kinds, the API server refuses most changes, also in the dry run that a preview makes. */
@@ -24,22 +25,6 @@ export function replaceFormerObjects(api: ClusterApi): pulumi.ResourceTransforma
     const isPreviewed = !pulumi.runtime.isDryRun() || !fixed.test(type);
     return { props: isPreviewed ? props : withUnknown(props), opts: pulumi.mergeOptions(opts, { hooks }) };
   };
-}
-
-/**
- * Leaves the fields of an object without a manager; their values stay. The API server would let this state neither change nor
- * remove a field that kubectl or a former state manages.
- */
-async function releaseFields(api: ClusterApi, object: ObjectReference): Promise<void> {
-  // Without any entry, the API server gives all fields to a manager `before-first-apply`. This one has a field that no object has.
-  const placeholder = {
-    manager: "bana-takeover",
-    operation: "Update",
-    apiVersion: object.apiVersion,
-    fieldsType: "FieldsV1",
-    fieldsV1: { "f:metadata": { "f:annotations": { "f:bana.data/released": {} } } },
-  };
-  await api.patch(object, [{ op: "add", path: "/metadata/managedFields", value: [placeholder] }]);
 }
 
 async function makeWay(api: ClusterApi, live: LiveObject, wanted: object): Promise<void> {

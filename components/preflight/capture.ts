@@ -1,17 +1,22 @@
-import type { V1Job } from "@kubernetes/client-node";
+import type { V1ConfigMap } from "@kubernetes/client-node";
 import { appendCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import { kindOf, type PlannedResource } from "../capacity/workload.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { refused, warning, type Finding } from "../cluster/finding.ts";
+import { isOfDataLayer } from "../contract/names.ts";
 import { liveObject } from "./live.ts";
 
 /** Whether a list of `debezium.capture` has a schema or table, or the table's schema. */
 const covers = (list: readonly string[], name: string) => list.some((each) => `${name}.`.startsWith(`${each}.`));
 
-/** What a Job prepares the database to capture; undefined for a Job with other work. */
-const capturedBy = (job: V1Job | undefined) =>
-  job?.spec?.template.spec?.containers[0]?.env?.find(({ name }) => name === "CAPTURED")?.value?.split(" ");
+const connectorIn = (files: V1ConfigMap | undefined) => files?.data?.["connector.json"];
+
+/** The connector's regular expressions, as entries of `debezium.capture`. */
+function capturedBy(connector: string): string[] {
+  const { "table.include.list": tables = "" } = JSON.parse(connector) as Partial<Record<string, string>>;
+  return tables.split(",").map((table) => table.replace("\\..*", "").replace("\\.", "."));
+}
 
 /** Compares `debezium.capture` with what is captured now. A list in the stack's configuration replaces the default one. */
 export async function checkCapture(
@@ -19,11 +24,12 @@ export async function checkCapture(
   { debezium }: Settings,
   planned: readonly PlannedResource[],
 ): Promise<readonly Finding[]> {
-  const job = planned.find((each) => kindOf(each) === "Job" && capturedBy(each.inputs));
-  const object: V1Job | undefined = job && (await liveObject(cluster, job)).object;
-  const before = capturedBy(object);
-  // A Job that failed, as for a mistyped schema, has changed nothing.
-  if (before === undefined || !object?.status?.succeeded) return [];
+  const files = planned.find((each) => kindOf(each) === "ConfigMap" && connectorIn(each.inputs));
+  const live: V1ConfigMap | undefined = files && (await liveObject(cluster, files)).object;
+  const connector = connectorIn(live);
+  // The connector of a layer that was made by hand is not continued.
+  if (connector === undefined || !isOfDataLayer(live?.metadata?.labels)) return [];
+  const before = capturedBy(connector);
   const { capture, stopCapturing } = debezium;
   const lost = before.filter((name) => !covers([...capture, ...stopCapturing], name));
   if (lost.length > 0) {
@@ -39,8 +45,8 @@ export async function checkCapture(
   if (added.length === 0) return [];
   return [
     warning(
-      `debezium.capture: rows that ${added.join(", ")} has already get no events. To send them once, see "Send tables again" in ` +
-        "docs/change-data-capture.md",
+      `debezium.capture: rows that ${added.join(", ")} has already get no events. After the update, ` +
+        "`npm run status` has the command that sends them",
     ),
   ];
 }

@@ -1,14 +1,18 @@
 import { describe, expect, test } from "@jest/globals";
+import { commonLabels } from "../../../components/contract/names.ts";
+import { connectorConfig } from "../../../components/debezium/pods.ts";
+import { debezium as schema } from "../../../components/settings/debezium.ts";
 import { findings, matching, named } from "./preflight.ts";
 
 describe("debezium.capture", () => {
-  const job = (captured: string, succeeded = 1) =>
-    named("batch/v1", "Job", "nx-persistent/nx-postgresql-cdc-init", {
-      spec: { template: { spec: { containers: [{ name: "init", env: [{ name: "CAPTURED", value: captured }] }] } } },
-      status: { succeeded },
-    });
-  const changed = (before: string, debezium: object, succeeded?: number) =>
-    findings({ has: [job(before, succeeded)], plans: [job("any")], settings: { debezium } });
+  const files = (capture: readonly string[]) => {
+    const postgresql = { primary: { host: "any", port: 1 }, database: "any", logName: "any" };
+    const data = { "connector.json": JSON.stringify(connectorConfig(schema.parse({ capture }), postgresql)) };
+    const object = named("v1", "ConfigMap", "nx-search/nx-debezium", { data });
+    return { ...object, metadata: { ...object.metadata, labels: commonLabels } };
+  };
+  const changed = (before: string, debezium: object) =>
+    findings({ has: [files(before.split(" "))], plans: [files(["any"])], settings: { debezium } });
 
   test("may not lose a schema or a table by the way", async () => {
     expect(await changed("sale public.users", { capture: ["crm", "sale.orders", "public"] })).toEqual(
@@ -16,9 +20,8 @@ describe("debezium.capture", () => {
     );
   });
 
-  test("loses what stopCapturing names, and what a failed Job has not begun to capture", async () => {
+  test("loses what stopCapturing names", async () => {
     expect(await changed("sale crm.notes", { capture: ["sale"], stopCapturing: ["crm"] })).toEqual([]);
-    expect(await changed("sale salle", { capture: ["sale"] }, 0)).toEqual([]);
   });
 
   test("tells that the rows of an added schema get no events", async () => {

@@ -1,5 +1,5 @@
 # Prints what keeps this node connected to its peers: `save` if nodes.conf lacks a peer's name, `meet HOST IP` for each peer
-# that was lost at that address, and `follow ID` for a replica that asks for its master at another address than the master's.
+# that was lost at that address, and `follow ID` for a replica that asks at another address than that of its shard's master.
 # Before it `behind` for a replica that has not followed its master since its start, unless nothing came from there for
 # `patience` seconds: the rollout that repairs a master must not wait for it.
 # Input: nodes.conf with from=saved, then the answers to INFO and CLUSTER NODES with from=server.
@@ -25,10 +25,16 @@ $3 ~ /fail|noaddr/ || $8 != "connected" { meet = meet "meet " at[2] " " ip "\n";
 
 { reached[$1] = ip }
 
+$3 ~ /slave/ { master_of[$1] = $4 }
+
 END {
-  if (info["role"] ~ /^slave/ && info["master_link_status"] ~ /^down/) {
+  if (info["role"] ~ /^slave/) {
     # A first copy of a large master takes long.
-    if (info["uptime_in_seconds"] + 0 < patience * (info["master_sync_in_progress"] + 0 ? 60 : 1)) print "behind"
+    if (info["master_link_status"] ~ /^down/ &&
+      info["uptime_in_seconds"] + 0 < patience * (info["master_sync_in_progress"] + 0 ? 60 : 1)) print "behind"
+    # A replica that was away during a failover can stay with the former master, which is a replica now.
+    if (master in master_of) master = master_of[master]
+    # Also if the link is up: another node may have the master's former address.
     if (master in reached && info["master_host"] != reached[master]) print "follow", master
   }
   printf "%s", meet

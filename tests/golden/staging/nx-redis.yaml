@@ -22,7 +22,7 @@ ConfigMap nx-broker/nx-redis:
     start.sh: components/redis/node/start.sh 00907ae34286
     stop.sh: components/redis/node/stop.sh aec292868701
     take-over.sh: components/redis/person/take-over.sh 5cf593ae55c8
-    tend.awk: components/redis/node/tend.awk 8244bdbbd2f1
+    tend.awk: components/redis/node/tend.awk ac6dcce0b818
     tend.sh: components/redis/node/tend.sh e272e0a460a3
   kind: ConfigMap
   metadata:

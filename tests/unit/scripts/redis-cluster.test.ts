@@ -91,6 +91,32 @@ describe("no replica takes over without its master's keys", () => {
   });
 });
 
+describe("a master with two replicas", () => {
+  beforeAll(async () => cluster(0, 0));
+  afterAll(() => nodes.remove());
+
+  test("a replica that missed a failover, and hears of it from the former master, follows the new one", async () => {
+    const until = async (n: number, peer: number, flags: string) =>
+      eventually(async () => (await nodes.seenBy(n)).get(peer)?.flags === flags, often);
+    await until(4, 3, "slave");
+    await nodes.cli(4, "cluster", "saveconfig");
+    await nodes.signal(4, "SIGKILL");
+    expect(await nodes.cli(3, "cluster", "failover")).toBe("OK");
+    await until(0, 0, "myself,slave");
+    await nodes.cli(0, "cluster", "saveconfig");
+    await Promise.all([0, 1, 2, 3].map(async (n) => nodes.signal(n, "SIGKILL")));
+    await nodes.start(0, 4);
+    await until(4, 0, "slave");
+    await nodes.start(1, 2, 3);
+    await until(4, 3, "master");
+    expect(await nodes.cli(4, "info", "replication")).toContain(`master_host:${nodes.address(0)}`);
+    await eventually(async () => (await nodes.script(4, "ready.sh")).code === 0, often);
+    expect(await nodes.cli(4, "info", "replication")).toContain(`master_host:${nodes.address(3)}`);
+    await inSync(4);
+    expect(await nodes.keys(4)).toBe(count);
+  });
+});
+
 describe("three masters, one of them with a replica", () => {
   beforeAll(async () => cluster(0));
   afterAll(() => nodes.remove());

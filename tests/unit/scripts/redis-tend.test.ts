@@ -75,6 +75,7 @@ test("a replica follows its master to the address that another node told it", ()
   ];
   expect(steps(peers, seen(), asks("10.0.0.9"))).toEqual(["follow id1"]);
   expect(steps(peers, seen(), asks("10.0.0.1"))).toEqual([]);
-  expect(steps(peers, seen(), asks("10.0.0.9", "up"))).toEqual([]);
+  expect(steps(peers, seen(), asks("10.0.0.1", "up"))).toEqual([]);
+  expect(steps(peers, seen(), asks("10.0.0.2", "up"))).toEqual(["follow id1"]);
   expect(steps(peers, seen("master,fail"), asks("10.0.0.9"))).toEqual(["meet nx-redis-1 10.0.0.1"]);
 });

@@ -1,3 +1,4 @@
+import { jest } from "@jest/globals";
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import path from "node:path";
@@ -10,6 +11,7 @@ beforeEach(() => {
 });
 
 afterEach(() => {
+  jest.restoreAllMocks();
   rmSync(backend, { recursive: true });
 });
 
@@ -28,6 +30,13 @@ test("the lock of an exited Pulumi process of this machine is removed, with its 
   const { files } = backendWith({ a: { pid: exited, hostname: hostname(), timestamp: "" } });
   expect(await liveLocks(backend, "project", "stack")).toEqual([]);
   expect(files()).toEqual([]);
+});
+
+test("the lock of a process that runs, but is not in /proc, is kept: as on macOS", async () => {
+  const hidden = 2 ** 22 + 1;
+  jest.spyOn(process, "kill").mockReturnValue(true);
+  backendWith({ a: { pid: hidden, hostname: hostname(), timestamp: "" } });
+  expect(await liveLocks(backend, "project", "stack")).toMatchObject([{ pid: hidden }]);
 });
 
 test("the lock of another machine is kept: its process cannot be checked from here", async () => {

@@ -37,14 +37,23 @@ function readLock(file: string): Lock[] {
 }
 
 function isStale({ pid, hostname: host }: Lock): boolean {
-  return host === hostname() && !isPulumi(pid);
+  return host === hostname() && !mayBePulumi(pid);
 }
 
-/** Whether the process is Pulumi: the pid of an exited process may have been reused. */
-function isPulumi(pid: number): boolean {
+/** Whether the process may be Pulumi: the pid of an exited process may have been reused. */
+function mayBePulumi(pid: number): boolean {
   try {
     return readFileSync(`/proc/${pid}/comm`, "utf8").trim() === "pulumi";
   } catch {
-    return false;
+    // macOS has no /proc, and Linux can hide the processes of other users there.
+    return pid > 0 && exists(pid);
+  }
+}
+
+function exists(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code !== "ESRCH";
   }
 }

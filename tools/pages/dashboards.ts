@@ -3,14 +3,25 @@ import { BigValueColorMode, BigValueGraphMode, ReduceDataOptionsBuilder } from "
 import {
   DashboardBuilder,
   DatasourceVariableBuilder,
+  QueryVariableBuilder,
   ThresholdsConfigBuilder,
   ThresholdsMode,
+  VariableRefresh,
 } from "@grafana/grafana-foundation-sdk/dashboard";
 import { DataqueryBuilder } from "@grafana/grafana-foundation-sdk/prometheus";
 import { PanelBuilder as Stat } from "@grafana/grafana-foundation-sdk/stat";
 import { PanelBuilder as Table } from "@grafana/grafana-foundation-sdk/table";
 import { PanelBuilder as Series } from "@grafana/grafana-foundation-sdk/timeseries";
-import { archive, kafka, postgresql, redis, typesense, volumes } from "../../components/monitoring/signals.ts";
+import {
+  archive,
+  kafka,
+  layer,
+  ours,
+  postgresql,
+  redis,
+  typesense,
+  volumes,
+} from "../../components/monitoring/signals.ts";
 
 /** What a panel shows. */
 export interface Shown {
@@ -29,9 +40,25 @@ interface Health extends Shown {
 
 const datasource = { type: "prometheus", uid: "${datasource}" };
 
+const layerLabels = layer.split(", ");
+
+/** Chooses a data layer among several. "All" also matches metrics without the label. */
+const choice = (label: string) =>
+  new QueryVariableBuilder(label)
+    .label(`Label ${label}`)
+    .datasource(datasource)
+    .query(`label_values(up{${ours}}, ${label})`)
+    .refresh(VariableRefresh.OnTimeRangeChanged)
+    .includeAll(true)
+    .allValue(".*");
+
+/** The expression for the chosen data layer. */
+const ofChosen = (expr: string): string =>
+  expr.replaceAll("{", `{${layerLabels.map((label) => `${label}=~"\${${label}}", `).join("")}`);
+
 const query = ({ expr, legend }: Shown) =>
   new DataqueryBuilder()
-    .expr(expr)
+    .expr(ofChosen(expr))
     .datasource(datasource)
     .legendFormat(legend ?? "__auto");
 
@@ -174,6 +201,7 @@ export function dashboard(name: DashboardName): string {
     .refresh("30s")
     .time({ from: "now-3h", to: "now" })
     .withVariable(new DatasourceVariableBuilder("datasource").label("Prometheus").type("prometheus"));
+  for (const label of layerLabels) builder.withVariable(choice(label));
   // Explicit places: the builder sets panels side by side until they are wider than the grid.
   for (const [index, each] of numbers.entries()) {
     builder.withPanel(health(each).gridPos(place(index, { w: 4, h: 4 })));

@@ -1,7 +1,7 @@
 ConfigMap nx-internal/nx-dashboard-kafka (not in staging):
   apiVersion: v1
   data:
-    kafka.json: components/monitoring/dashboards/kafka.json 8cb824d0ce3f
+    kafka.json: components/monitoring/dashboards/kafka.json de20cded18de
   kind: ConfigMap
   metadata:
     annotations:
@@ -15,7 +15,7 @@ ConfigMap nx-internal/nx-dashboard-kafka (not in staging):
 ConfigMap nx-internal/nx-dashboard-overview (not in staging):
   apiVersion: v1
   data:
-    overview.json: components/monitoring/dashboards/overview.json 6a362aa76900
+    overview.json: components/monitoring/dashboards/overview.json 3d1765f0addf
   kind: ConfigMap
   metadata:
     annotations:
@@ -29,7 +29,7 @@ ConfigMap nx-internal/nx-dashboard-overview (not in staging):
 ConfigMap nx-internal/nx-dashboard-postgresql (not in staging):
   apiVersion: v1
   data:
-    postgresql.json: components/monitoring/dashboards/postgresql.json e6e740e4c8b9
+    postgresql.json: components/monitoring/dashboards/postgresql.json 692b88a9b74c
   kind: ConfigMap
   metadata:
     annotations:
@@ -43,7 +43,7 @@ ConfigMap nx-internal/nx-dashboard-postgresql (not in staging):
 ConfigMap nx-internal/nx-dashboard-redis (not in staging):
   apiVersion: v1
   data:
-    redis.json: components/monitoring/dashboards/redis.json b6f3b678d7ab
+    redis.json: components/monitoring/dashboards/redis.json bf340756c1a6
   kind: ConfigMap
   metadata:
     annotations:
@@ -57,7 +57,7 @@ ConfigMap nx-internal/nx-dashboard-redis (not in staging):
 ConfigMap nx-internal/nx-dashboard-typesense (not in staging):
   apiVersion: v1
   data:
-    typesense.json: components/monitoring/dashboards/typesense.json 1bf288f844b4
+    typesense.json: components/monitoring/dashboards/typesense.json 8a5ea5b35712
   kind: ConfigMap
   metadata:
     annotations:

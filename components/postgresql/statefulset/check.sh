@@ -28,6 +28,17 @@ check_primary() {
       "service/nx-postgresql-primary -- psql --username=postgres --dbname=nx_seller_core --command" \
       "'select data_layer.hand_over(object) from data_layer.foreign_owned as object'"
   fi
+  # An image with another C library or ICU sorts text differently than the indexes were built.
+  outdated=$(ask "select string_agg(name, ', ') from (
+    select 'collation ' || oid::regcollation as name from pg_collation
+     where case when oid in (select refobjid from pg_depend where refclassid = 'pg_collation'::regclass)
+           then collversion <> pg_collation_actual_version(oid) end
+    union all select 'database ' || quote_ident(datname) from pg_database
+     where datname = current_database() and datcollversion <> pg_database_collation_actual_version(oid))" "$APP_DATABASE")
+  if [ -n "$outdated" ]; then
+    problem "the sort order of $outdated may have changed with the image: indexes on text can miss rows." \
+      "See docs/operations.md, \"When the sort order has changed\""
+  fi
 }
 
 check_replica() {

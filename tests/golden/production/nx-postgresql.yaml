@@ -170,8 +170,8 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.bootstrap.sql:
     staging: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
   data.check.sh:
-    staging: components/postgresql/statefulset/check.sh 8f5ca7fc0b08
-    other: components/postgresql/cloudnative-pg/check.sh 497a75ac1fe9
+    staging: components/postgresql/statefulset/check.sh 6040dbee83a0
+    other: components/postgresql/cloudnative-pg/check.sh 7d397403d5c3
   data.common.sh:
     staging: components/postgresql/statefulset/common.sh c715b7c83537
   data.init-primary.sh:

@@ -81,7 +81,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     alive-replica.sh: components/postgresql/statefulset/alive-replica.sh 27939a5d74f1
     alive.sh: components/postgresql/statefulset/alive.sh 26272bf74fb3
     bootstrap.sql: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
-    check.sh: components/postgresql/statefulset/check.sh 8f5ca7fc0b08
+    check.sh: components/postgresql/statefulset/check.sh 6040dbee83a0
     common.sh: components/postgresql/statefulset/common.sh c715b7c83537
     init-primary.sh: components/postgresql/statefulset/init-primary.sh 6c2dd60624f4
     init-replica.sh: components/postgresql/statefulset/init-replica.sh fbf8f7026ba2

@@ -134,6 +134,18 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     for (const each of [database, "postgres"]) expect(functions(`not ${path}`, each)).toBe("");
   });
 
+  test("is told of a collation that has changed, until the commands of docs/operations.md have run", () => {
+    const { primary } = pair;
+    primary.sql(`create collation sale.vi (provider = icu, locale = 'vi', version = '1.0');
+      create table sale.names (name text collate sale.vi primary key)`);
+    const found = { code: 1, output: expect.stringMatching(/^the sort order of collation sale.vi may have changed/) };
+    expect(primary.script("check.sh")).toEqual(found);
+    expect(primary.run("sh", path.join(operated, "check.sh"), "1", "0", "15")).toEqual(found);
+    const [commands = ""] = /^reindex [^`]*/m.exec(read("docs/operations.md")) ?? [];
+    for (const command of commands.trim().split("\n")) primary.sql(command.replace("NAME", "sale.vi"));
+    expect(primary.script("check.sh")).toEqual(well);
+  });
+
   // As from CloudNativePG 1.31 on.
   test("lets change data capture into a database that is closed to the public", () => {
     pair.primary.sql(`revoke connect on database ${database} from public, cdc_user`);

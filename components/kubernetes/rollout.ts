@@ -14,7 +14,7 @@ const isObserved = "$.status.observedGeneration==$.metadata.generation";
 const allPods = ["replicas", "updatedReplicas", "readyReplicas"].map((count) => `$.status.${count}==$.spec.replicas`);
 const ends = [[isObserved, ...allPods].join("&&"), "$.spec.replicas==0", `$.metadata.labels['${givenUp}']=='true'`];
 /** Selects something when the wait is over (RFC 9535). The provider's parser fails at some spaces. */
-const waitFor = `jsonpath={.spec.selector[?${ends.join("||")}]}`;
+export const waitFor = `jsonpath={.spec.selector[?${ends.join("||")}]}`;
 
 /**
  * Ends the wait for a Deployment or StatefulSet whose pods cannot start: Pulumi's provider would go on until its time is up.
@@ -60,17 +60,20 @@ interface Watch {
 }
 
 /** Begins before the provider has changed the workload, and so goes on when it looks rolled out. */
-async function watch(api: ClusterApi, object: ObjectReference, state: Watch): Promise<void> {
-  try {
-    while (!state.isOver) {
-      await sleep(patience.pollMs, undefined, { ref: false });
+export async function watch(api: ClusterApi, object: ObjectReference, state: Watch, limits = waiting): Promise<void> {
+  while (!state.isOver) {
+    await sleep(limits.pollMs, undefined, { ref: false });
+    try {
       // In a takeover, another of the same name comes first.
       const isOurs = (await api.read<Workload>(object))?.metadata?.annotations?.["pulumi.com/waitFor"] === waitFor;
-      if (isOurs) await untilRolledOut(api, object);
+      if (isOurs) await untilRolledOut(api, object, limits);
+    } catch (error) {
+      // An API server that is away for a moment is no reason to give up: the provider goes on waiting too.
+      if (!(error instanceof Refusal)) continue;
+      state.failure = error;
+      if (!state.isOver) await mark(api, object, "true");
+      return;
     }
-  } catch (error) {
-    state.failure = error as Error;
-    if (!state.isOver) await mark(api, object, "true");
   }
 }
 

@@ -1,7 +1,7 @@
 import { beforeAll, expect, jest, test } from "@jest/globals";
 import { log } from "../../../components/contract/messages.ts";
 import { endIfHopeless } from "../../../components/kubernetes/hopeless-jobs.ts";
-import { untilRolledOut } from "../../../components/kubernetes/rollout.ts";
+import { untilRolledOut, waitFor, watch } from "../../../components/kubernetes/rollout.ts";
 import { clusterWith, type TestObject } from "./cluster.ts";
 import { named } from "./preflight.ts";
 
@@ -63,6 +63,18 @@ test("pods of a former revision end no wait, and are deleted only if they cannot
   expect(await outcome(set(), pod(former, waiting("ImagePullBackOff")))).toEqual({ error, deleted: 1 });
   const pods = [pod({ "pod-template-hash": "new" }, {}, "2"), pod({ "pod-template-hash": "old" }, crashing, "1")];
   expect(await outcome(workload("Deployment", { replicas: 1 }), ...pods)).toEqual({ error, deleted: 0 });
+});
+
+test("a request that fails does not end the provider's wait; an obstacle does", async () => {
+  const plain = set();
+  const object = { ...plain, metadata: { ...plain.metadata, annotations: { "pulumi.com/waitFor": waitFor } } };
+  const api = clusterWith([object, pod(updated, crashing)]);
+  jest.spyOn(api, "pods").mockRejectedValueOnce(new Error("HTTP 503"));
+  const patch = jest.spyOn(api, "patch").mockResolvedValue();
+  const state: Parameters<typeof watch>[2] = { isOver: false };
+  await watch(api, object, state, { timeoutMs: 60_000, hopelessMs: 0, pollMs: 1 });
+  expect(state.failure?.message).toContain("FATAL: no such option");
+  expect(JSON.stringify(patch.mock.calls[0]?.[1])).toContain('"bana.data/given-up":"true"');
 });
 
 test("pods that the cluster refuses end the wait", async () => {

@@ -52,6 +52,12 @@ interface Resource {
   readonly namespaced: boolean;
 }
 
+/** The query for objects that have all of these labels. */
+export function withLabels(labels: Readonly<Record<string, string>>): string {
+  const pairs = Object.entries(labels).map((pair) => pair.join("="));
+  return `labelSelector=${encodeURIComponent(pairs.join(","))}`;
+}
+
 /** @param cluster a context, and files as `KUBECONFIG` lists them, by default the user's */
 export const openClusterApi = (cluster: { readonly context: string | Promise<string>; readonly kubeconfig?: string }) =>
   new ClusterApi(transportTo(cluster.context, cluster.kubeconfig?.split(delimiter) ?? kubeconfigFiles()));

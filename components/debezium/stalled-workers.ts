@@ -1,6 +1,6 @@
 import type { V1Pod } from "@kubernetes/client-node";
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterApi } from "../cluster/api.ts";
+import { withLabels, type ClusterApi } from "../cluster/api.ts";
 import { debezium } from "./endpoint.ts";
 
 /**
@@ -10,9 +10,7 @@ import { debezium } from "./endpoint.ts";
 export const restartStalledWorkers = (api: ClusterApi): pulumi.ResourceHook =>
   new pulumi.ResourceHook("restart-stalled-workers", async () => {
     const { namespace, pods } = debezium;
-    const labels = Object.entries(pods).map((label) => label.join("="));
-    const selector = `labelSelector=${encodeURIComponent(labels.join(","))}`;
-    for (const { metadata: { name = "" } = {}, status } of await api.pods<V1Pod>(namespace, selector)) {
+    for (const { metadata: { name = "" } = {}, status } of await api.pods<V1Pod>(namespace, withLabels(pods))) {
       if (!status?.containerStatuses?.some(({ ready, state }) => state?.running && !ready)) continue;
       await api.delete({ apiVersion: "v1", kind: "Pod", metadata: { name, namespace } }, "Background");
     }

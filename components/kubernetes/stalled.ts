@@ -1,6 +1,6 @@
 /** Why the pods of a Deployment, StatefulSet or Job do not start, where waiting will probably not help. */
 import type { V1Deployment, V1Job, V1StatefulSet } from "@kubernetes/client-node";
-import type { ClusterApi } from "../cluster/api.ts";
+import { withLabels, type ClusterApi } from "../cluster/api.ts";
 import { containerProblems, crashes, isImageProblem, problemLine } from "../cluster/container-problems.ts";
 import type { PodStatus } from "../cluster/container-problems.ts";
 import { readRefusedPods } from "../cluster/refused-pods.ts";
@@ -44,8 +44,7 @@ const byAge = (a: Pod, b: Pod) =>
  */
 async function obstaclesOf(api: ClusterApi, workload: Workload | V1Job): Promise<ReadonlyMap<string, string>> {
   const { name = "", namespace = "" } = workload.metadata ?? {};
-  const labels = Object.entries(workload.spec?.selector?.matchLabels ?? {}).map((label) => label.join("="));
-  const pods = await api.pods<Pod>(namespace, `labelSelector=${encodeURIComponent(labels.join(","))}`);
+  const pods = await api.pods<Pod>(namespace, withLabels(workload.spec?.selector?.matchLabels ?? {}));
   const { updateRevision } = (workload as V1StatefulSet).status ?? {};
   const newest = updateRevision ?? pods.toSorted(byAge).map(revisionOf).at(-1);
   const updated = pods.filter((pod) => revisionOf(pod) === newest);

@@ -7,7 +7,7 @@ import { kindOf, type PlannedResource } from "../capacity/workload.ts";
 import { error, refused, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { usesCloudNativePg, usesStrimzi } from "../operators/installed.ts";
-import { mayExist } from "./live.ts";
+import { anyMayExist } from "./live.ts";
 
 interface EndpointSlice {
   readonly endpoints?: readonly { readonly addresses: readonly string[] }[] | null;
@@ -75,7 +75,7 @@ export async function checkApiServer(
   if (missing.length === 0) return [];
   const made = planned.filter((resource) => kindOf(resource) === "Cluster" || kindOf(resource) === "Kafka");
   // Where it runs all the same, the cluster's network lets these pods through.
-  const runs = (await Promise.all(made.map((resource) => mayExist(cluster, resource)))).includes(true);
+  const runs = await anyMayExist(cluster, made);
   const allowed = await inForce(cluster, settings);
   const closed = allowed && (await outside(cluster, allowed));
   return missing.map(({ key, value, index }) => {

@@ -6,7 +6,7 @@ import { error, warning, type Finding } from "../cluster/finding.ts";
 import { cloudNativePg } from "../operators/catalog.ts";
 import { deploymentsOf, imageOf, versionOf } from "../operators/deployments.ts";
 import { installsOperators, usesCloudNativePg } from "../operators/installed.ts";
-import { mayExist } from "./live.ts";
+import { anyMayExist } from "./live.ts";
 
 /** Keeps new layers from the release in which a primary can start before it holds the lease (cloudnative-pg#11354). */
 export async function checkCloudNativePgVersion(
@@ -25,6 +25,6 @@ export async function checkCloudNativePgVersion(
     : `Update the operator in namespace ${namespace} to 1.30.1 or a later 1.30`;
   const text = `operators.cloudNativePg: with version 1.30.0, a failover can leave two primaries. ${fix}`;
   const clusters = planned.filter((resource) => kindOf(resource) === "Cluster");
-  const runs = (await Promise.all(clusters.map((each) => mayExist(cluster, each)))).includes(true);
+  const runs = await anyMayExist(cluster, clusters);
   return [runs ? warning(text) : error(text)];
 }

@@ -7,7 +7,7 @@ import { workloadsOf } from "../capacity/workloads.ts";
 import { error, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { podMakers } from "../kubernetes/pod-makers.ts";
-import { mayExist } from "./live.ts";
+import { anyMayExist } from "./live.ts";
 
 type Quantities = Readonly<Record<string, string | number | undefined>>;
 
@@ -111,7 +111,7 @@ async function beyondRanges(
       const text =
         `LimitRange ${namespace}/${metadata.name} refuses ${kindOf(resource)} ${name}: ${problem}. Change the settings of its ` +
         `\`resources\` or \`storage\`, or the LimitRange: \`kubectl edit limitrange ${metadata.name} --namespace ${namespace}\``;
-      return [(await mayExist(cluster, resource)) ? warning(text) : error(text)];
+      return [(await anyMayExist(cluster, [resource])) ? warning(text) : error(text)];
     }),
   );
   return (await Promise.all(findings)).flat();
@@ -155,7 +155,7 @@ async function beyondQuotas(
   const general = quotas.filter(({ spec }) => spec.scopes === undefined && spec.scopeSelector === undefined);
   if (general.length === 0) return [];
   const makers = planned.filter(({ type }) => podMakers.has(type));
-  const runs = (await Promise.all(makers.map((maker) => mayExist(cluster, maker)))).includes(true);
+  const runs = await anyMayExist(cluster, makers);
   const always = needed(planned, ({ pods, ends }) => (ends ? 0 : pods));
   const needs = needed(planned, ({ pods, surge }) => pods + surge);
   const { namespace } = metadataOf(planned[0] as PlannedResource);

@@ -10,9 +10,9 @@ export function liveObject(cluster: ClusterApi, resource: PlannedResource): Prom
   return cluster.lookUp<object>(`${root}/namespaces/${namespace}/${kindOf(resource).toLowerCase()}s/${name}`);
 }
 
-/** Whether an object exists, or may exist: what an update passed over before must not end it now. */
-export const mayExist = async (cluster: ClusterApi, resource: PlannedResource): Promise<boolean> =>
-  (await liveObject(cluster, resource)).state !== "absent";
+/** Whether one of the objects exists, or may exist: what an update passed over before must not end it now. */
+export const anyMayExist = async (cluster: ClusterApi, resources: readonly PlannedResource[]): Promise<boolean> =>
+  (await Promise.all(resources.map((each) => liveObject(cluster, each)))).some(({ state }) => state !== "absent");
 
 /** The network policies of a namespace as they are now. */
 export const policiesInForce = (cluster: ClusterApi, namespace: string): Promise<readonly V1NetworkPolicy[]> =>

@@ -5,7 +5,7 @@ import type { Settings } from "../settings/index.ts";
 import { kindOf, type PlannedResource } from "../capacity/workload.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { refused, warning, type Finding } from "../cluster/finding.ts";
-import { mayExist } from "./live.ts";
+import { anyMayExist } from "./live.ts";
 
 /** OpenShift gives each namespace a range of user IDs, and refuses pods with others. */
 async function userRanges(cluster: ClusterApi): Promise<string | undefined> {
@@ -36,6 +36,6 @@ export async function checkPlatform(
   const problems = (await Promise.all([userRanges(cluster), ipv6First(cluster)])).filter((text) => text !== undefined);
   if (problems.length === 0) return [];
   const servers = planned.filter((resource) => kindOf(resource) === "StatefulSet");
-  const runs = (await Promise.all(servers.map((resource) => mayExist(cluster, resource)))).includes(true);
+  const runs = await anyMayExist(cluster, servers);
   return problems.map(runs ? warning : refused);
 }

@@ -5,7 +5,7 @@ import type { ClusterApi } from "../cluster/api.ts";
 import type { Namespace } from "../contract/names.ts";
 import { podMakers } from "../kubernetes/pod-makers.ts";
 import { caKey, loginKeys } from "../object-store/secret-keys.ts";
-import { mayExist } from "./live.ts";
+import { anyMayExist } from "./live.ts";
 
 /** A Secret that the settings name, and this program does not create. */
 interface Named {
@@ -86,7 +86,7 @@ export async function checkSecrets(
       const users = planned.filter(
         (resource) => kindOf(resource) === usersOfStore[namespace] && metadataOf(resource).namespace === namespace,
       );
-      const runs = (await Promise.all(users.map((user) => mayExist(cluster, user)))).includes(true);
+      const runs = await anyMayExist(cluster, users);
       return [runs ? warning(text) : error(text)];
     }),
   );

@@ -1,5 +1,5 @@
 /** Looks into the servers of a layer that somebody made by hand, before this program replaces them. */
-import type { ClusterApi, ObjectReference } from "../../cluster/api.ts";
+import { withLabels, type ClusterApi, type ObjectReference } from "../../cluster/api.ts";
 import { NoAnswer, type Place } from "../../cluster/exec.ts";
 import { describePlaces, findPasswords, usedPassword } from "../passwords.ts";
 import { ForeignDataLayer } from "../refusal.ts";
@@ -155,8 +155,7 @@ interface Connectors {
 
 /** The replication slots of all connectors. */
 async function slotsOf(debezium: Server, api: ClusterApi, look: Look): Promise<readonly string[]> {
-  const selector = Object.entries(debezium.spec.selector.matchLabels).map((pair) => pair.join("="));
-  const query = `labelSelector=${encodeURIComponent(selector.join(","))}&fieldSelector=status.phase%3DRunning`;
+  const query = `${withLabels(debezium.spec.selector.matchLabels)}&fieldSelector=status.phase%3DRunning`;
   const [pod] = await api.pods<ObjectReference>(debezium.metadata.namespace, query);
   if (pod === undefined) throw new Error("none of its pods runs, and only they know the replication slots");
   const url = "http://localhost:8083/connectors?expand=info";

@@ -2,6 +2,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi } from "./cluster/api.ts";
 import { backupStore, type ServerName, type Settings } from "./settings/index.ts";
+import { usesSearch } from "./settings/search.ts";
 import type { KafkaStore, PostgresqlStore } from "./contract/stores.ts";
 import { debezium } from "./debezium/endpoint.ts";
 import { connector } from "./debezium/pods.ts";
@@ -16,9 +17,13 @@ import type { Operators } from "./operators/operators.ts";
 import { PostgresqlOnCloudNativePg } from "./postgresql/cloudnative-pg/postgresql.ts";
 import type { LiveClusters } from "./postgresql/cloudnative-pg/state.ts";
 import { Postgresql } from "./postgresql/statefulset/postgresql.ts";
+import { searchWorkers } from "./search/endpoint.ts";
 
 /** Kafka's user for Debezium. */
 export const captureUser = "nx.debezium";
+
+/** Kafka's user for the search workers. */
+export const searchUser = "nx.search-worker";
 
 export interface ChosenStoreArgs {
   readonly settings: Settings;
@@ -114,6 +119,15 @@ export function kafkaStore(
     namespace: debezium.namespace,
     passwordVersion: captureSettings.passwordVersion[captureUser],
   };
+  const readers = usesSearch(settings)
+    ? [
+        {
+          username: searchUser,
+          namespace: searchWorkers.namespace,
+          passwordVersion: settings.search.passwordVersion[searchUser],
+        },
+      ]
+    : [];
   if (implementation === "strimzi") {
     return new StrimziKafka(
       "nx-kafka",
@@ -128,6 +142,7 @@ export function kafkaStore(
         protect: cluster.protect,
         application,
         capture: { ...capture, topicPrefix: captureSettings.topicPrefix, worker: connector },
+        readers,
         ...(exporters && { exporter: exporters.resources }),
       },
       afterMarker,
@@ -141,7 +156,7 @@ export function kafkaStore(
       pools,
       volumeClaims,
       application,
-      users: [capture],
+      users: [capture, ...readers],
       ...(exporters && { exporter: { settings: exporters, image: image(images.kafkaExporter) } }),
     },
     afterMarker,

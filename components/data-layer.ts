@@ -1,7 +1,8 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { monitoringInUse, storeInUse, type ServerName, type Settings } from "./settings/index.ts";
-import { captureUser, kafkaStore, postgresqlStore } from "./chosen-stores.ts";
+import { usesSearch } from "./settings/search.ts";
+import { captureUser, kafkaStore, postgresqlStore, searchUser } from "./chosen-stores.ts";
 import { openClusterApi, type ClusterApi } from "./cluster/api.ts";
 import type { Connection } from "./contract/connection.ts";
 import { Refusal } from "./contract/messages.ts";
@@ -23,6 +24,7 @@ import { Ownership } from "./ownership/ownership.ts";
 import type { LiveClusters } from "./postgresql/cloudnative-pg/state.ts";
 import { PlanCheck } from "./preflight/plan-check.ts";
 import { Redis } from "./redis/redis.ts";
+import { Search } from "./search/search.ts";
 import { SharedConfig } from "./shared-config.ts";
 import { transformationsOf } from "./transformations.ts";
 import { Typesense } from "./typesense/typesense.ts";
@@ -153,6 +155,7 @@ export class DataLayer extends pulumi.ComponentResource {
         postgresqlImage: image(images.postgresql),
         kafka: this.kafka,
         kafkaUser: this.kafka.user(captureUser),
+        isUrgent: usesSearch(settings),
       },
       afterNetwork,
     );
@@ -168,12 +171,31 @@ export class DataLayer extends pulumi.ComponentResource {
       },
       afterNetwork,
     );
+    const search = usesSearch(settings)
+      ? [
+          new Search(
+            "nx-search",
+            {
+              settings: settings.search,
+              images: { node: image(images.node), postgresql: image(images.postgresql) },
+              pool: pools.default,
+              postgresql: this.postgresql,
+              kafka: this.kafka,
+              kafkaUser: this.kafka.user(searchUser),
+              typesense: this.typesense,
+              capture: this.debezium,
+              topicPrefix: settings.debezium.topicPrefix,
+            },
+            afterNetwork,
+          ),
+        ]
+      : [];
 
     const stores = [this.postgresql, this.redis, this.kafka, this.typesense];
     if (monitoring) {
       new Monitoring(
         "monitoring",
-        { settings, monitoring, stores: [...stores, this.debezium] },
+        { settings, monitoring, stores: [...stores, this.debezium, ...search] },
         { ...own, dependsOn: [namespaces] },
       );
     }

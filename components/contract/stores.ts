@@ -63,7 +63,12 @@ export interface RedisStore extends Store {
 /** Typesense. It has no users, only an API key. */
 export interface SearchStore extends Store {
   readonly address: Address;
-  readonly apiKey: Omit<Credential, "username">;
+  /** The admin key, and its key in the Secret. */
+  readonly apiKey: Omit<Credential, "username"> & { readonly key: string };
+  /** URL of every node. */
+  readonly nodes: readonly string[];
+  /** Bytes that a node may use. */
+  readonly memoryLimit: number;
 }
 
 /** Kafka Connect with the connector that captures the database's changes. */

@@ -20,6 +20,7 @@ import {
   databaseSecret,
   job,
   registrationPod,
+  shortPolls,
   workerCheck,
   workerPod,
   workerProperties,
@@ -37,6 +38,8 @@ export interface DebeziumArgs {
   readonly kafka: KafkaStore;
   /** A user of this Kafka, with its Secret in `nx-search`. */
   readonly kafkaUser: Credential;
+  /** Whether a consumer needs events within a fraction of a second. */
+  readonly isUrgent: boolean;
 }
 
 /** Debezium: captures changes of the application's tables and writes them to one Kafka topic per table. */
@@ -81,7 +84,7 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
       "connect-distributed.properties": workerProperties(template, settings, kafka),
     };
     const registered = {
-      "connector.json": `${JSON.stringify(connectorConfig(settings, args.postgresql), undefined, 2)}\n`,
+      "connector.json": `${JSON.stringify({ ...connectorConfig(settings, args.postgresql), ...(args.isUrgent && shortPolls) }, undefined, 2)}\n`,
     };
     // After the Job, so that it never names tables which the database has refused: the next preview compares with it.
     const afterJob = { ...own, dependsOn: [prepared] };

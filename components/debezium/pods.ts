@@ -68,6 +68,9 @@ const skipBadEvents = {
   "producer.override.delivery.timeout.ms": "2147483647",
 };
 
+/** By default Debezium waits up to 500 ms for the log, and again for its own queue. */
+export const shortPolls = { "poll.interval.ms": "50" };
+
 /** The connector's configuration. Kafka Connect accepts only strings. */
 export const connectorConfig = (
   settings: DebeziumSettings,

@@ -13,7 +13,7 @@ export const layer = "cluster, prometheus";
 
 const persistent = 'namespace="nx-persistent"';
 const broker = 'namespace="nx-broker"';
-const search = 'namespace="nx-search"';
+const ofSearch = 'namespace="nx-search"';
 
 /** Selects the data layer's namespaces with pods. */
 export const ours = 'namespace=~"nx-(persistent|broker|search)"';
@@ -169,8 +169,17 @@ export const kafka = {
 };
 
 export const typesense = {
-  healthy: `min by (${layer}) (probe_success{${search}})`,
-  seconds: `max by (${layer}) (probe_duration_seconds{${search}})`,
+  healthy: `min by (${layer}) (probe_success{${ofSearch}})`,
+  seconds: `max by (${layer}) (probe_duration_seconds{${ofSearch}})`,
+};
+
+/** Both workers tell the same, unless one has lost the database: the other one knows better then. */
+const ofCollections = (metric: string) => `min by (${layer}, collection) (bana_search_${metric}{${ofSearch}})`;
+
+export const search = {
+  behind: ofCollections("behind_seconds"),
+  heartbeatAge: ofCollections("heartbeat_age_seconds"),
+  problems: ofCollections("problems"),
 };
 
 const available = `kubelet_volume_stats_available_bytes{${ours}}`;

@@ -1,3 +1,4 @@
+import { usesSearch } from "../settings/search.ts";
 import { only, type Endpoint } from "../contract/endpoint.ts";
 import { serviceHost } from "../contract/names.ts";
 import { kafkaExporter } from "../kafka/statefulset/endpoint.ts";
@@ -7,6 +8,7 @@ import { installsCertManager, installsStrimzi, usesCloudNativePg, usesStrimzi } 
 import { database, poolers } from "../postgresql/cloudnative-pg/endpoints.ts";
 import { pgbouncerExporter, postgresqlExporter } from "../postgresql/statefulset/exporters/endpoints.ts";
 import { redisExporter } from "../redis/endpoint.ts";
+import { searchWorkers } from "../search/endpoint.ts";
 import { typesense, typesenseExporter } from "../typesense/endpoint.ts";
 
 /** What Prometheus reads. */
@@ -22,7 +24,9 @@ export interface Target {
 }
 
 /** Settings that decide what there is to read. */
-export type TargetSettings = Parameters<typeof installsCertManager>[0] & Parameters<typeof installsStrimzi>[0];
+export type TargetSettings = Parameters<typeof installsCertManager>[0] &
+  Parameters<typeof installsStrimzi>[0] &
+  Parameters<typeof usesSearch>[0];
 
 const postgresql = (settings: TargetSettings): readonly Target[] =>
   usesCloudNativePg(settings)
@@ -67,5 +71,6 @@ export const targets = (settings: TargetSettings): readonly Target[] => [
     path: "/probe",
     params: { module: "typesense", target: health },
   },
+  ...(usesSearch(settings) ? [{ name: "search-worker", endpoint: searchWorkers, of: "the search workers" }] : []),
   ...operators(settings),
 ];

@@ -1,4 +1,5 @@
 import { backupStore, storeInUse, type BackupJobSettings, type Settings } from "../settings/index.ts";
+import { usesSearch } from "../settings/search.ts";
 import { backend, only, type Endpoint } from "../contract/endpoint.ts";
 import { captureInit } from "../debezium/capture/endpoint.ts";
 import { kafka } from "../kafka/statefulset/endpoint.ts";
@@ -14,6 +15,7 @@ import { backendToInstances, cloudNativePgFlows, type CloudNativePgFlowSettings 
 import { objectStore, storeAccess } from "./ends.ts";
 import type { Applications, Flow } from "./flow.ts";
 import { specifiedSearchFlows } from "./search-flows.ts";
+import { searchWorkerFlows } from "./search-worker-flows.ts";
 import { monitoringFlows, type MonitoringFlowSettings } from "./monitoring-flows.ts";
 import { backendToStatefulSets, statefulSetFlows } from "./statefulset-flows.ts";
 import { statefulSetKafkaFlows } from "./statefulset-kafka-flows.ts";
@@ -34,6 +36,7 @@ export interface FlowSettings extends Omit<CloudNativePgFlowSettings, "objectSto
   readonly kafka: Pick<Settings["kafka"], "implementation">;
   readonly typesense: Pick<Settings["typesense"], "replicas"> & BacksUp;
   readonly debezium: Pick<Settings["debezium"], "workers">;
+  readonly search: Pick<Settings["search"], "collections">;
   readonly redis: BacksUp;
   readonly monitoring: MonitoringFlowSettings["monitoring"];
 }
@@ -106,7 +109,7 @@ function backupFlows({ redis, typesense, objectStore: given }: FlowSettings): re
   ];
 }
 
-/** Connections of Typesense and Debezium. */
+/** Connections of Typesense, Debezium and the search workers. */
 function flowsOfSearch(settings: FlowSettings, primary: Endpoint): readonly Flow[] {
   const ends = {
     primary,
@@ -114,5 +117,8 @@ function flowsOfSearch(settings: FlowSettings, primary: Endpoint): readonly Flow
     nodes: settings.typesense.replicas,
     workers: settings.debezium.workers,
   };
-  return isSpecified(settings) ? specifiedSearchFlows(ends) : searchFlows(ends);
+  return [
+    ...(isSpecified(settings) ? specifiedSearchFlows(ends) : searchFlows(ends)),
+    ...(usesSearch(settings) ? searchWorkerFlows(ends) : []),
+  ];
 }

@@ -22,7 +22,7 @@ const places: Readonly<Record<string, Place>> = {
 const variables: readonly (readonly [resource: RegExp, variable: string])[] = [
   [/^nx-postgresql-app-secret-/, "APP_ENV_POSTGRES_PASSWORD"],
   [/^nx-redis-/, "APP_ENV_CACHE_REDIS_PASSWORD"],
-  [/^nx-kafka-user-nx\.(?!debezium-password$)/, "APP_ENV_KAFKA_SASL_PASSWORD"],
+  [/^nx-kafka-user-nx\.(?!(debezium|search-worker)-password$)/, "APP_ENV_KAFKA_SASL_PASSWORD"],
   [/^nx-typesense-/, "APP_ENV_TYPESENSE_API_KEY"],
 ];
 
@@ -42,7 +42,7 @@ export function describePlaces(resource: string): string {
 /** Where the Secrets of each name belong. Others copy them to further namespaces, and a copy may be out of date. */
 const homes: readonly (readonly [secret: RegExp, namespace: Namespace])[] = [
   [/^nx-postgresql-/, "nx-persistent"],
-  [/^nx-typesense-|^nx-kafka-user-nx\.debezium$/, "nx-search"],
+  [/^nx-typesense-|^nx-kafka-user-nx\.(debezium|search-worker)$/, "nx-search"],
   [/^nx-shared-secret$|^nx-kafka-user-(?!nx\.)/, "nx-backend"],
   [/^nx-(redis|kafka)-/, "nx-broker"],
 ];

@@ -1,14 +1,12 @@
 import type { V1ConfigMap } from "@kubernetes/client-node";
 import { appendCommand } from "../settings/commands.ts";
+import { captures } from "../settings/debezium.ts";
 import type { Settings } from "../settings/index.ts";
 import { kindOf, type PlannedResource } from "../capacity/workload.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { refused, warning, type Finding } from "../cluster/finding.ts";
 import { isOfDataLayer } from "../contract/names.ts";
 import { liveObject } from "./live.ts";
-
-/** Whether a list of `debezium.capture` has a schema or table, or the table's schema. */
-const covers = (list: readonly string[], name: string) => list.some((each) => `${name}.`.startsWith(`${each}.`));
 
 const connectorIn = (files: V1ConfigMap | undefined) => files?.data?.["connector.json"];
 
@@ -31,7 +29,7 @@ export async function checkCapture(
   if (connector === undefined || !isOfDataLayer(live?.metadata?.labels)) return [];
   const before = capturedBy(connector);
   const { capture, stopCapturing } = debezium;
-  const lost = before.filter((name) => !covers([...capture, ...stopCapturing], name));
+  const lost = before.filter((name) => !captures([...capture, ...stopCapturing], name));
   if (lost.length > 0) {
     return [
       refused(
@@ -41,7 +39,7 @@ export async function checkCapture(
       ),
     ];
   }
-  const added = capture.filter((name) => !covers(before, name));
+  const added = capture.filter((name) => !captures(before, name));
   if (added.length === 0) return [];
   return [
     warning(

@@ -16,6 +16,8 @@ export const alertNames = [
   "BanaKafkaWithoutMajority",
   "BanaKafkaConsumerLag",
   "BanaTypesenseDown",
+  "BanaSearchBehind",
+  "BanaSearchIncomplete",
   "BanaBackupTooOld",
   "BanaVolumeFull",
   "BanaServerNotReady",

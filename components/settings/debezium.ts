@@ -12,6 +12,10 @@ const captured = z
   .string()
   .regex(/^[a-z_][a-z0-9_]{0,62}(\.[a-z_][a-z0-9_]{0,62})?$/, "is neither SCHEMA nor SCHEMA.TABLE in lower case");
 
+/** Whether a list of `debezium.capture` has a schema or table, or the table's schema. */
+export const captures = (list: readonly string[], name: string): boolean =>
+  list.some((each) => `${name}.`.startsWith(`${each}.`));
+
 export const debezium = z
   .strictObject({
     capture: z

@@ -134,6 +134,8 @@ export function explain(schema: z.core.$ZodType, input: unknown, error: z.ZodErr
     );
     const wrongKey = issue.code === "invalid_key" ? issue.issues[0] : undefined;
     if (wrongKey) return [`${at}: its key ${wrongKey.message}. Remove it with ${remove}`];
+    const fix: unknown = issue.code === "custom" && issue.params?.["fix"];
+    if (typeof fix === "string") return [`${at} ${issue.message}. ${fix}`];
 
     const value = given ?? defaultOf(target);
     if (value === undefined && issue.code === "custom") return [`${at} ${issue.message}. Set it with ${set}`];

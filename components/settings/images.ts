@@ -29,6 +29,7 @@ export const images = z.strictObject({
       "Debezium Connect 3.0. The specification pins 3.0.0; `quay.io/debezium/connect:3.0.8.Final` has later fixes",
     )
     .default("debezium/connect:3.0.0.Final"),
+  node: image().describe("Node.js 24, which runs the search workers").default("node:24-alpine"),
   postgresqlExporter: image()
     .describe("Exporter of PostgreSQL's metrics; not used with CloudNativePG, whose servers have their own")
     .default("quay.io/prometheuscommunity/postgres-exporter:v0.17.1"),

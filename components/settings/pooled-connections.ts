@@ -1,21 +1,24 @@
 import type * as z from "zod";
 import { poolerConnections, type PgBouncerSettings } from "./pgbouncer.ts";
 import type { PostgresqlSettings } from "./postgresql.ts";
+import { searchConnections, usesSearch, type SearchSettings } from "./search.ts";
 
 /**
  * Connections to the primary that do not come from the pooler: 3 of `superuser_reserved_connections`, 1 of the replica
  * for synchronized slots, 3 of change data capture, 3 of operators and the status check. Replication itself does not
  * count: it has `max_wal_senders`.
  */
-const otherConnections = 10;
+const usualConnections = 10;
 
 interface Sections {
   readonly postgresql: PostgresqlSettings;
   readonly pgbouncer: PgBouncerSettings;
+  readonly search: SearchSettings;
 }
 
 /** Otherwise PostgreSQL would refuse connections under load ("too many clients"), also those of operators. */
-export function poolersFitServer({ postgresql, pgbouncer }: Sections, context: z.RefinementCtx): void {
+export function poolersFitServer({ postgresql, pgbouncer, search }: Sections, context: z.RefinementCtx): void {
+  const otherConnections = usualConnections + (usesSearch({ search }) ? searchConnections.all : 0);
   const { application, superuser } = poolerConnections(pgbouncer);
   const needed = pgbouncer.replicas * (application + superuser) + otherConnections;
   if (needed <= postgresql.maxConnections) return;

@@ -16,6 +16,7 @@ import { poolersFitServer } from "./pooled-connections.ts";
 import { pgbouncer } from "./pgbouncer.ts";
 import { postgresql } from "./postgresql.ts";
 import { redis } from "./redis.ts";
+import { search, searchFitsCapture } from "./search.ts";
 import { typesense } from "./typesense.ts";
 
 /** All settings of the data layer. docs/configuration.md is generated from it. */
@@ -33,6 +34,7 @@ export const settingsSchema = z
     kafka: kafka.describe("Kafka").prefault({}),
     typesense: typesense.describe("Typesense").prefault({}),
     debezium: debezium.describe("Debezium, change data capture").prefault({}),
+    search: search.describe("Collections of Typesense that follow the database").prefault({}),
     monitoring: monitoring.describe("Metrics, alerts and dashboards").prefault({}),
   })
   .superRefine(implementationsFit)
@@ -40,6 +42,7 @@ export const settingsSchema = z
   .superRefine(poolersFitServer)
   .superRefine(imagesFitOperators)
   .superRefine(kafkaFitsImplementation)
+  .superRefine(searchFitsCapture)
   .superRefine(aliasFitsEncryption)
   .overwrite(withEncryptionOfAlias);
 

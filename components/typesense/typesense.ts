@@ -1,11 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { NodePool, TypesenseSettings } from "../settings/index.ts";
+import { parseQuantity } from "../settings/quantity.ts";
 import { connectionTo, type Connection } from "../contract/connection.ts";
 import type { SearchStore, SharedVariables } from "../contract/stores.ts";
 import { checksum } from "../kubernetes/config-files.ts";
 import { configMap, opaqueSecret } from "../kubernetes/objects.ts";
 import { service } from "../kubernetes/service.ts";
-import { statefulSet } from "../kubernetes/stateful-set.ts";
+import { podHosts, statefulSet } from "../kubernetes/stateful-set.ts";
 import type { VolumeClaims } from "../kubernetes/volume-claims.ts";
 import type { Destination } from "../object-store/transfer.ts";
 import { generatedPassword } from "../passwords/generated-password.ts";
@@ -29,6 +30,8 @@ export interface TypesenseArgs {
 export class Typesense extends pulumi.ComponentResource implements SearchStore {
   readonly address = { host: typesense.host, port: typesense.port };
   readonly apiKey: SearchStore["apiKey"];
+  readonly nodes: readonly string[];
+  readonly memoryLimit: number;
   readonly connections: readonly Connection[];
   readonly sharedVariables: SharedVariables;
 
@@ -74,7 +77,11 @@ export class Typesense extends pulumi.ComponentResource implements SearchStore {
       new TypesenseBackups(`${name}-backups`, { ...backedUp, settings, image, pool, dependsOn: [secret] }, own);
     }
 
-    this.apiKey = { namespace, secretName: key.secret, password: apiKey, checksum: apiKeyChecksum };
+    this.apiKey = { namespace, secretName: key.secret, key: key.key, password: apiKey, checksum: apiKeyChecksum };
+    // A single node keeps its Service's address when it restarts.
+    const hosts = replicas > 1 ? podHosts(typesense.name, headless, namespace, replicas) : [host];
+    this.nodes = hosts.map((each) => `${protocol}://${each}:${port}`);
+    this.memoryLimit = parseQuantity(settings.resources.limits.memory) ?? 0;
     this.connections = [
       connectionTo({
         name: "typesense",

@@ -25,6 +25,7 @@ import { provisioning } from "./provisioning.ts";
 import { redisFailover } from "./redis-failover.ts";
 import { redis } from "./redis.ts";
 import { scale } from "./scale.ts";
+import { search } from "./search.ts";
 import { sessionReset } from "./session-reset.ts";
 
 /** The benchmark's own clusters and stacks, separate from those of `npm start`. */
@@ -70,6 +71,7 @@ const parts: Readonly<Record<string, Part>> = {
   pooler: { title: "pgbench with and without session reset", run: sessionReset },
   kafka: { title: "kafka-producer-perf-test", run: kafka },
   codec: { title: "Codecs of change events", run: codec },
+  search: { title: "Search that follows the database", run: search },
   failover: { title: "Failovers of PostgreSQL", target: production, run: () => failover() },
   "redis-failover": { title: "Failovers of Redis", target: production, run: () => redisFailover() },
 };
@@ -101,6 +103,8 @@ images cached) and the given parts, by default all:
   pooler        pgbench through PgBouncer with session reset (pgbouncer.resetSession), compared with without
   kafka         kafka-producer-perf-test, compared with the same servers in plain pods
   codec         kafka-producer-perf-test with change events, compressed with gzip and lz4, compared with no compression
+  search        time from a commit until it is searchable, at 200 changes a second, also beside a changed category of 100,000
+                products; a rebuild of a million rows, compared with a plain import, and its memory, with one of ten thousand
   failover      loss of PostgreSQL's primary in five ways, ten times each, while a client writes through the pooler:
                 time without writes, acknowledged rows that are lost, and those without a change event. Runs on a
                 cluster of stack ${production.stack} ("${production.name}")

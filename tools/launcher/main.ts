@@ -9,6 +9,7 @@ import { downCommand } from "./commands/down.ts";
 import { help, overview } from "./commands/help.ts";
 import { kubectlCommand, pulumiCommand } from "./commands/passthrough.ts";
 import { restoreCommand } from "./commands/restore.ts";
+import { searchCommand } from "./commands/search.ts";
 import { startCommand } from "./commands/start.ts";
 import { statusCommand } from "./commands/status.ts";
 import { defaultTarget } from "./pulumi/layers.ts";
@@ -31,6 +32,7 @@ const commands: Readonly<Record<string, (target: Target, rest: readonly string[]
   connect: connectCommand,
   backups: backupsCommand,
   restore: restoreCommand,
+  search: searchCommand,
 };
 
 /** Commands that parse their arguments themselves. */

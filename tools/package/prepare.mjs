@@ -17,6 +17,13 @@ async function build() {
   for (const file of await readdir(root)) if (/^Pulumi\..*yaml$/.test(file)) await copy(file);
   for (const part of ["bin", "mandatory.json", "package.json", "PulumiPolicy.yaml"]) await copy(join("policies", part));
   await writeManifest();
+  await writeWorkerProgram();
+}
+
+/** The package has the search workers' program ready, and so depends neither on its libraries nor on a bundler. */
+async function writeWorkerProgram() {
+  const { bundle, programFile } = await import("../../dist/components/search/program.js");
+  await writeFile(join(dist, "components", "search", programFile), bundle(join(root, "components", "search")));
 }
 
 /** Scripts, SQL, configuration and sources of other languages, but no pages and nothing that only a checkout uses. */

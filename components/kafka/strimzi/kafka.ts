@@ -17,7 +17,7 @@ import { kafkaCluster, metrics, rebalanceTemplate } from "./kafka-cluster.ts";
 import { nodePools } from "./node-pools.ts";
 import { kafkaTopic, objectNameOf, refuseFewerPartitions, type Topic } from "./topics.ts";
 import { KafkaUsers } from "./users-component.ts";
-import { applicationAcls, captureAcls } from "./users.ts";
+import { applicationAcls, captureAcls, readerAcls } from "./users.ts";
 
 /** Name of the Service for clients, as that of the StatefulSet. */
 const serviceName = "nx-kafka";
@@ -39,6 +39,8 @@ export interface StrimziKafkaArgs {
   readonly protect: boolean;
   /** Name of the user that all backend services share. */
   readonly application: string;
+  /** Users who only read captured changes. */
+  readonly readers: readonly KafkaUserArgs[];
   /** Debezium's user. */
   readonly capture: KafkaUserArgs & {
     /** Prefix of the topics of captured changes. */
@@ -75,11 +77,12 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
     const { passwordVersion } = settings;
     this.application = createUser({ username: args.application, namespace, passwordVersion });
     const captureUser = createUser(capture);
+    const readers = args.readers.map(createUser);
     const declared = Object.entries(settings.users).map(
       ([username, { passwordVersion, access }]) =>
         [createUser({ username, namespace: "nx-backend", passwordVersion }), access] as const,
     );
-    this.#users = [this.application, captureUser, ...declared.map(([user]) => user)];
+    this.#users = [this.application, captureUser, ...readers, ...declared.map(([user]) => user)];
 
     const kafka = this.#cluster(args);
     this.#service();
@@ -93,6 +96,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
         users: [
           { user: this.application, acls: acls() },
           { user: captureUser, acls: captureAcls(capture.topicPrefix, capture.worker) },
+          ...readers.map((user) => ({ user, acls: readerAcls(capture.topicPrefix) })),
           ...declared.map(([user, access]) => ({ user, acls: acls(access) })),
         ],
       },

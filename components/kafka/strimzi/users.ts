@@ -52,6 +52,12 @@ export const captureAcls = (captured: string, worker: string): readonly Acl[] =>
   on("group", worker, "Describe", "Read"),
 ];
 
+/** The search workers': reading captured changes and heartbeats, in no group. */
+export const readerAcls = (captured: string): readonly Acl[] => [
+  onPrefix("topic", `${captured}.`, "Describe", "Read"),
+  on("topic", `__debezium-heartbeat.${captured}`, "Describe", "Read"),
+];
+
 /**
  * `spec` of a `KafkaUser`.
  *

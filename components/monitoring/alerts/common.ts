@@ -1,4 +1,5 @@
 import { storeInUse, type Settings } from "../../settings/index.ts";
+import { usesSearch } from "../../settings/search.ts";
 import { usesBarmanCloud, usesCertManager, usesCloudNativePg, usesStrimzi } from "../../operators/installed.ts";
 import { redisBackup } from "../../redis/endpoint.ts";
 import { typesenseBackup } from "../../typesense/endpoint.ts";
@@ -72,6 +73,7 @@ const sources = (settings: Settings): readonly string[] => [
   "redis_up",
   "kafka_brokers",
   "probe_success",
+  ...(usesSearch(settings) ? ["bana_search_problems"] : []),
   "kube_statefulset_replicas",
 ];
 

@@ -4,12 +4,14 @@ import { commonAlerts } from "./common.ts";
 import { kafkaAlerts } from "./kafka.ts";
 import { postgresqlAlerts } from "./postgresql.ts";
 import { redisAlerts } from "./redis.ts";
+import { searchAlerts } from "./search.ts";
 
 /** The alerts that a stack's settings give it, those that are off included. */
 export const alertsOf = (settings: Settings): readonly Alert[] => [
   ...postgresqlAlerts(settings),
   ...redisAlerts(settings),
   ...kafkaAlerts(settings),
+  ...searchAlerts(settings),
   ...commonAlerts(settings),
 ];
 

@@ -4,9 +4,10 @@ import { eventually } from "../support/eventually.ts";
 import { find, list } from "../support/kubernetes.ts";
 import { objectNames } from "../support/objects.ts";
 import { hosts, type Login, passwordOf, query } from "../support/postgresql.ts";
+import { declareShop, isEqual, removeShop, runExample } from "../support/search.ts";
 import { configure, planned, pulumi, tryPulumi, unset } from "../support/stack.ts";
 import { archiveAll, primaryOf, reportOn } from "../support/production/backups.ts";
-import { clientImage, isWhole, servers, sqlIn } from "../support/production/cluster.ts";
+import { clientImage, isWhole, servers, sql, sqlIn } from "../support/production/cluster.ts";
 
 const old = "nx-postgresql";
 /** Another name in each run: the backups of a deleted cluster stay in the store, below its name. */
@@ -44,6 +45,8 @@ const objects = async () => (await objectNames()).filter((name) => !name.startsW
 
 beforeAll(async () => {
   await Promise.all([startClients(client), startApplication(), eventually(isWhole, { timeout: 180 })]);
+  await declareShop();
+  await runExample();
   objectsBefore = await objects();
   operator = { host: hosts.pgbouncer, user, password: await passwordOf(user) };
   events = start("follow", "nx_seller_core.public.recovery_test");
@@ -57,6 +60,8 @@ beforeAll(async () => {
   await pooled("insert into public.recovery_test values (1), (2)");
   target = await pooled(`select to_char(clock_timestamp() at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')`);
   await pooled("insert into public.recovery_test values (3)");
+  await pooled("insert into sale.products (title, price) values ('too late', 1)");
+  expect(await isEqual()).toBe(2);
   // The old cluster's log is far ahead of the recovered one's, as after hours of writes.
   const ahead = Array.from({ length: 8 }, () => "select pg_logical_emit_message(true, '', ''), pg_switch_wal();");
   await sqlIn(await primaryOf(old), ahead.join("\n"));
@@ -76,7 +81,7 @@ afterAll(async () => {
   for (const setting of ["active", "retired", "recovery"]) await unset(`postgresql.${setting}`);
   events.stop();
   await pooled("drop table if exists public.recovery_test");
-  await Promise.all([removeClients(), removeApplication()]);
+  await Promise.all([removeClients(), removeApplication(), removeShop(sql)]);
 });
 
 test("a moment before all backups fails every update, with the reason, until it is corrected or undone", async () => {
@@ -131,6 +136,10 @@ describe("applications moved to it", () => {
     expect(ops(3)).toEqual(["c"]);
   });
 
+  test("no longer find in Typesense what was written later", async () => {
+    expect(await isEqual()).toBe(1);
+  });
+
   test("have backups of it", async () => {
     await eventually(async () => (await reportOn(recovered))?.first !== undefined, { timeout: 180 });
   });
@@ -165,12 +174,13 @@ describe("moved back", () => {
     expect((await reportOn(recovered))?.state).toBe("stopped");
   });
 
-  test("change events go on", async () => {
+  test("change events and search go on", async () => {
     await pooled("insert into public.recovery_test values (5)");
     await eventually(() => {
       expect([1, 2, 3].map((id) => ops(id).at(-1))).toEqual(["r", "r", "r"]);
       expect(ops(5)).toContain("c");
     }, captured);
+    expect(await isEqual()).toBe(2);
   });
 
   test("the stopped cluster can be deleted, with its volumes and nothing else", async () => {

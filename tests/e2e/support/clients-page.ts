@@ -8,14 +8,16 @@ export interface Example {
   readonly expected?: string;
 }
 
-/** Code blocks of docs/clients.md whose first line names a file, each with the block `text` after it, by section. */
+/** Code blocks whose first line names a file, each with the block `text` after it. */
+export const examplesIn = (markdown: string): Example[] =>
+  [...markdown.matchAll(/^```\w+ (\S+)\n(.*?)^```\n(?:\n```text\n(.*?)^```\n)?/gms)].map(
+    ([, file = "", text = "", expected]) => ({ file, text, expected }),
+  );
+
+/** The examples of docs/clients.md, by section. */
 export const sections: readonly (readonly Example[])[] = readFileSync(
   join(import.meta.dirname, "../../../docs/clients.md"),
   "utf8",
 )
   .split(/^## /m)
-  .map((section) =>
-    [...section.matchAll(/^```\w+ (\S+)\n(.*?)^```\n(?:\n```text\n(.*?)^```\n)?/gms)].map(
-      ([, file = "", text = "", expected]): Example => ({ file, text, expected }),
-    ),
-  );
+  .map(examplesIn);

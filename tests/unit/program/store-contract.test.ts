@@ -9,7 +9,7 @@ import { merged } from "../../../components/shared-config.ts";
 import { planOf } from "../golden/plan.ts";
 
 const components = path.resolve(import.meta.dirname, "../../../components");
-const stores = ["debezium", "kafka", "postgresql", "redis", "typesense"];
+const stores = ["debezium", "kafka", "postgresql", "redis", "search", "typesense"];
 /** What prepares and makes the stores. */
 const layer = ["data-layer.ts", "chosen-stores.ts", "prepare.ts"];
 /** What connects others with their pods. */

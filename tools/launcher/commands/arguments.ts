@@ -24,7 +24,7 @@ const options = {
 const startOptions = { ...options, monitoring: { type: "boolean" } } as const;
 
 /** Commands with words of their own beside the launcher's options. */
-const commandsWithWords = ["kubectl", "pulumi", "connect", "backups", "restore"];
+const commandsWithWords = ["kubectl", "pulumi", "connect", "backups", "restore", "search"];
 
 export function parseArguments(command: string, args: readonly string[]): Options {
   const { own, rest } = commandsWithWords.includes(command) ? separate(command, args) : { own: args, rest: [] };

@@ -102,6 +102,20 @@ lists the backups.
   --context NAME   the data layer in this context of your kubeconfig, with the kubectl on PATH
 ${embeddedOptions}`,
 
+  search: `Usage: npm run search [-- [--context NAME | --stack NAME | --state NAME] [COMMAND COLLECTION]]
+
+Without a command, prints for each of search.collections its documents, how far it is behind the database, the age of
+Debezium's last heartbeat, and its problems. Exits with 1 if one has a problem, or is more than a minute behind.
+
+  rebuild   builds the collection anew while the present one answers, and then switches the alias
+  back      switches the alias to the former collection, which is kept for an hour
+  compare   compares the collection with its view, and repairs what differs
+
+A command prints its progress, and exits with 1 if it is refused or fails. After Ctrl-C the workers go on with it.
+
+  --context NAME   the data layer in this context of your kubeconfig, with the kubectl on PATH
+${embeddedOptions}`,
+
   kubectl: `Usage: npm run kubectl -- [--context NAME | --stack NAME | --state NAME] ARGS...
 
 Runs kubectl on the embedded cluster, or the kubectl on PATH on a context of your kubeconfig. Example:
@@ -127,6 +141,7 @@ export const overview = `The data layer's commands. Each supports --help.
   connect    opens a client of a store
   backups    lists the backups of all stores
   restore    brings a backup back
+  search     shows how far search is behind the database, and rebuilds a collection
   kubectl    runs kubectl on the data layer's cluster
   pulumi     runs Pulumi on the data layer's stack
   down       removes the embedded cluster and its data`;

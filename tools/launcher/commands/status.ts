@@ -2,6 +2,7 @@ import { openClusterApi } from "../../../components/cluster/api.ts";
 import { hostAndPort } from "../../../components/contract/address.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
 import { namespace as postgresql } from "../../../components/postgresql/cloudnative-pg/names.ts";
+import { workers } from "../../../components/search/pods.ts";
 import { status } from "../../local/index.ts";
 import { jobReports, jobStores } from "../backups/jobs.ts";
 import { readJobBackups } from "../backups/read.ts";
@@ -20,6 +21,7 @@ import { watchedNamespaces } from "../pulumi/stack.ts";
 import { connectionsIn, deployedStack } from "../pulumi/stores.ts";
 import { commandsFor, kubectlHint, startHint, stateDirectory, type Target } from "../pulumi/target.ts";
 import { kubectlFor } from "./connect.ts";
+import { searchStatus } from "./search.ts";
 
 /**
  * `npm run status`: exit code 0 if the cluster runs, all pods are ready or completed, no object differs from the stack,
@@ -50,7 +52,8 @@ export async function statusCommand(given: Target): Promise<number> {
   }
   const hint = kubectlHint(target);
   const connections = connectionsIn(stack.state, target.stack);
-  const [slices, clusters, operated, drift, unready, backups, alerts, ...problems] = await report.phase(
+  const hasSearch = declared.some(({ kind, metadata }) => kind === "Deployment" && metadata.name === workers);
+  const [slices, clusters, operated, drift, unready, backups, alerts, search, ...problems] = await report.phase(
     "Checking the data layer",
     () =>
       Promise.all([
@@ -61,6 +64,7 @@ export async function statusCommand(given: Target): Promise<number> {
         unreadyWorkloads(api, declared),
         readJobBackups(api),
         hasMonitoring(target) ? firingAlerts(kubectl) : [],
+        hasSearch ? searchStatus(target, kubectl) : { lines: [], isWell: true },
         ...connections.map((connection) => problemsOf(kubectl, connection)),
       ]),
   );
@@ -72,6 +76,7 @@ export async function statusCommand(given: Target): Promise<number> {
     console.log(`store    ${(states[index] ?? "").padEnd(10)} ${connection.title}, ${hostAndPort(connection)}`);
     for (const problem of problems[index] ?? []) console.log(`         ${commandsFor(target, problem)}`);
   }
+  for (const line of search.lines) console.log(line);
   const operator = [...operatorReports(clusters, slices, hint), ...operated];
   for (const line of operator) console.log(`operator reports    ${line}`);
   const lateBackups = backups
@@ -84,7 +89,7 @@ export async function statusCommand(given: Target): Promise<number> {
   if (drift.length > 0) console.log(`Objects differ from the stack. Repair them with: ${startHint(target)}`);
   const areStoresReady = unready.length === 0 && operator.length === 0 && states.every((state) => state === "ready");
   const arePodsFine = pods.every((pod) => isFine(pod, keptJobs));
-  const isQuiet = lateBackups.length === 0 && alerts.length === 0;
+  const isQuiet = lateBackups.length === 0 && alerts.length === 0 && search.isWell;
   return arePodsFine && areStoresReady && isQuiet && drift.length === 0 ? 0 : 1;
 }
 

@@ -9,7 +9,8 @@ import { readStackFile, section, stacks } from "./stack-files.ts";
 import { commandHint, defaultStack, stackOfState, stateDirectory, targetOption, type Target } from "./target.ts";
 
 /** Commands that change nothing by themselves, and so may work on a layer that nobody has named. */
-const readingCommands = ["status", "connect", "backups"];
+const isReading = (command: string, [word = "status"]: readonly string[]) =>
+  ["status", "connect", "backups"].includes(command) || (command === "search" && word === "status");
 
 /**
  * The target of a command without options: the embedded cluster `local`. If there is none, a command that only reads uses
@@ -21,7 +22,7 @@ export function defaultTarget(command: string, args: readonly string[]): Target 
   if (hasCluster(defaultStack) || command === "down") return local;
   const known = layers();
   const [only] = known;
-  if (only !== undefined && known.length === 1 && readingCommands.includes(command)) {
+  if (only !== undefined && known.length === 1 && isReading(command, args)) {
     console.error(`Using the data layer of ${targetOption(only).map(shellWord).join(" ")}`);
     return only;
   }

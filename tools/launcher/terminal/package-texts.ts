@@ -1,6 +1,6 @@
 /** The launcher's texts name the npm scripts of a checkout. An installed package has one command instead. */
 const script =
-  /\bnpm (?:run (?:(?:-s|--silent) )?)?(start|status|down|kubectl|pulumi|connect|backups|restore)\b(?: --(?= ))?/g;
+  /\bnpm (?:run (?:(?:-s|--silent) )?)?(start|status|down|kubectl|pulumi|connect|backups|restore|search)\b(?: --(?= ))?/g;
 
 /** A text for the user of an installed package: "npm run status -- --stack x" becomes "npx bana-data-layer status --stack x". */
 export function forPackage(text: string): string {

@@ -5,6 +5,7 @@ import { debezium, newerDebezium } from "./debezium.ts";
 import type { Image } from "./image.ts";
 import { kafka } from "./kafka.ts";
 import { monitoringImages } from "./monitoring.ts";
+import { nodeJs } from "./node-js.ts";
 import { pgbouncer, postgresql } from "./postgresql.ts";
 import { rclone } from "./rclone.ts";
 import { redis } from "./redis.ts";
@@ -14,7 +15,16 @@ import { objectStore } from "./object-store.ts";
 export { monitoringImages };
 
 /** Images of every embedded cluster. */
-export const images: readonly Image[] = [...clusterImages, postgresql, pgbouncer, redis, kafka, debezium, typesense];
+export const images: readonly Image[] = [
+  ...clusterImages,
+  postgresql,
+  pgbouncer,
+  redis,
+  kafka,
+  debezium,
+  typesense,
+  nodeJs,
+];
 
 /** Images of a cluster with operators. */
 export const operatorImages: readonly Image[] = [

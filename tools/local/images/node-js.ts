@@ -1,4 +1,4 @@
-import { SHELL } from "./image.ts";
+import { BUSYBOX, type Image, PATH, SHELL } from "./image.ts";
 
 // npm package that contains the Node.js binary for this architecture.
 const PACKAGE = `node-linux-${process.arch}`;
@@ -15,3 +15,24 @@ export function nodeProgram(directory: string): string {
 export function nodeRemovals(directory: string): string[] {
   return ["include", "share", "CHANGELOG.md"].map((name) => `${directory}/node_modules/${PACKAGE}/${name}`);
 }
+
+const HOME = "/opt/node";
+
+/** The original Node.js, for the search workers. */
+export const nodeJs: Image = {
+  reference: "local.bana/npm-node:24",
+  upstream: "docker.io/library/node:24-alpine",
+  filesystem: {
+    debian: {
+      suite: "trixie",
+      packages: [...BUSYBOX.packages, "libatomic1", "libstdc++6"],
+      onlyPaths: BUSYBOX.onlyPaths,
+    },
+    npm: { [HOME]: "node-js" },
+    removals: nodeRemovals(HOME),
+    users: [{ name: "node", uid: 1000, home: "/home/node", shell: "/bin/sh" }],
+    links: { "/usr/local/bin/node": nodeProgram(HOME) },
+    setup: [BUSYBOX.setup],
+  },
+  config: { command: ["node"], env: { PATH } },
+};

@@ -17,6 +17,7 @@ export default inOrder({
     "debezium.test.ts",
     "redis.test.ts",
     "typesense.test.ts",
+    "search.test.ts",
     "silent-loss.test.ts",
     "postgresql-switchover.test.ts",
     "postgresql-failover.test.ts",

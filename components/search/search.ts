@@ -1,0 +1,127 @@
+import * as k8s from "@pulumi/kubernetes";
+import * as pulumi from "@pulumi/pulumi";
+import path from "node:path";
+import type { NodePool } from "../settings/index.ts";
+import { searchConnections, type SearchSettings } from "../settings/search.ts";
+import type { Credential } from "../contract/credential.ts";
+import type { KafkaStore, PostgresqlStore, SearchStore } from "../contract/stores.ts";
+import { checksum, readFiles } from "../kubernetes/config-files.ts";
+import { initJob } from "../kubernetes/init-job.ts";
+import { configMap, disruptionBudget, metadataOf, opaqueSecret } from "../kubernetes/objects.ts";
+import { restrictedPod } from "../kubernetes/pod.ts";
+import { RoleSecret } from "../passwords/role-secret.ts";
+import { searchInit, searchWorkers } from "./endpoint.ts";
+import { databaseSecret, declarationsOf, initPod, job, programFiles, workerPod, workers } from "./pods.ts";
+import { programFile, workerProgram } from "./program.ts";
+import type { Config } from "./worker/config.ts";
+
+export interface SearchArgs {
+  readonly settings: SearchSettings;
+  /** Node.js, and the PostgreSQL clients. */
+  readonly images: { readonly node: string; readonly postgresql: string };
+  readonly pool: NodePool;
+  readonly postgresql: PostgresqlStore;
+  readonly kafka: KafkaStore;
+  /** A user of this Kafka, with its Secret in `nx-search`. */
+  readonly kafkaUser: Credential;
+  readonly typesense: SearchStore;
+  /** Created when the tables are captured: a collection that was loaded earlier would miss changes. */
+  readonly capture: pulumi.Resource;
+  readonly topicPrefix: string;
+}
+
+function configOf({ settings, postgresql, kafka, typesense, topicPrefix }: SearchArgs): Config {
+  const { primary, database, logName } = postgresql;
+  return {
+    collections: declarationsOf(settings),
+    comparisonHour: settings.comparisonHour,
+    postgresql: { host: primary.host, port: primary.port, database, logName, connections: searchConnections.reading },
+    kafka: { brokers: kafka.bootstrapServers.split(","), mechanism: kafka.saslMechanism, topicPrefix },
+    typesense: { nodes: typesense.nodes, memoryLimit: typesense.memoryLimit },
+    metricsPort: searchWorkers.ports.metrics,
+  };
+}
+
+/** Two workers, of which one at a time keeps the declared collections of Typesense equal to their tables and views. */
+export class Search extends pulumi.ComponentResource {
+  constructor(name: string, args: SearchArgs, opts?: pulumi.ComponentResourceOptions) {
+    super("bana:data:Search", name, {}, opts);
+    const { settings, images, pool, kafka, kafkaUser, typesense } = args;
+    const own = { parent: this };
+    const config = configOf(args);
+    const { role, prepared } = this.#prepareDatabase(args, config);
+    const login = opaqueSecret(
+      databaseSecret,
+      searchWorkers,
+      { username: role.username, password: role.password },
+      own,
+    );
+
+    const { compressed, digest } = workerProgram();
+    const start = readFiles(import.meta.dirname, ["start.cjs"]);
+    const binaryData = { [programFile]: compressed.toString("base64") };
+    const program = new k8s.core.v1.ConfigMap(
+      programFiles,
+      { metadata: metadataOf(programFiles, searchWorkers), data: start, binaryData },
+      own,
+    );
+    const declared = { "config.json": `${JSON.stringify(config, undefined, 2)}\n` };
+    const files = configMap(workers, searchWorkers, declared, own);
+
+    const checksums = {
+      files: checksum({ ...start, ...declared, digest }),
+      "search-user": role.checksum,
+      "kafka-user": kafkaUser.checksum,
+      "api-key": typesense.apiKey.checksum,
+    };
+    const pod = workerPod({
+      settings,
+      image: images.node,
+      pool,
+      kafkaSecret: kafkaUser.secretName,
+      typesense,
+      checksums,
+    });
+    const metadata = metadataOf(workers, searchWorkers);
+    new k8s.apps.v1.Deployment(
+      workers,
+      {
+        metadata,
+        spec: {
+          replicas: 2,
+          selector: { matchLabels: searchWorkers.pods },
+          // With RollingUpdate, a worker with the former declaration could take over from one with the new, and build it again.
+          strategy: { type: "Recreate" },
+          template: restrictedPod(pod),
+        },
+      },
+      { ...own, dependsOn: [program, files, login, prepared, kafka.usersReady, typesense] },
+    );
+    disruptionBudget(metadata, searchWorkers, own);
+    this.registerOutputs();
+  }
+
+  #prepareDatabase({ settings, images, pool, postgresql, capture }: SearchArgs, { collections }: Config) {
+    const own = { parent: this };
+    const { namespace } = searchInit;
+    const { primary, database, superuser } = postgresql;
+    const passwordVersion = settings.passwordVersion.search_user;
+    const role = new RoleSecret(
+      "nx-postgresql-search-secret",
+      { namespace, role: "search_user", ...primary, database, passwordVersion },
+      own,
+    );
+    const files = readFiles(path.join(import.meta.dirname, "database"), ["init.sh", "search.sql", "describe.sql"]);
+    const scripts = configMap(job, { namespace }, files, own);
+    const pod = initPod({
+      postgresql,
+      declarations: collections,
+      image: images.postgresql,
+      pool,
+      secrets: { superuser: superuser.secretName, search: role.secretName },
+      // Reruns the Job after a recovery, whose database may be older than the declaration or the password.
+      checksums: { files: checksum(files), "search-user": role.checksum, "primary-server": postgresql.captureRevision },
+    });
+    return { role, prepared: initJob(job, { namespace, pod }, { ...own, dependsOn: [capture, scripts, role] }) };
+  }
+}

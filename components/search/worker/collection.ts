@@ -1,0 +1,229 @@
+/** An alias: decides when a copy is built, compared, switched to and given up. All of its writes happen one after the other. */
+import type { Declaration } from "./config.ts";
+import { Copies } from "./copies.ts";
+import { Follower, startingPoint, type Progress } from "./follower.ts";
+import { lackOfMemory, memoryFor } from "./memory.ts";
+import type { Parts } from "./parts.ts";
+import type { Inspection, Plan } from "./plan.ts";
+import { reportOf, type Command, type Report } from "./report.ts";
+import type { Copy } from "./state.ts";
+
+const minute = 60_000;
+const hour = 60 * minute;
+/** Between two looks at the catalog, and two writes of the state. */
+const lookEvery = 5000;
+
+export interface CollectionArgs {
+  readonly declared: Declaration;
+  /** In UTC. */
+  readonly comparisonHour: number;
+  /** The aliases that are being loaded. One at a time: each is told the memory that the former has left. */
+  readonly loading: Set<string>;
+}
+
+/** Use it until a method throws. Another one then continues from the stored state. */
+export class Collection {
+  readonly #parts: Parts;
+  readonly #args: CollectionArgs;
+  readonly #copies: Copies;
+  #inspection: Inspection = { problems: [] };
+  #followers: Follower[] = [];
+  #lookedAt = 0;
+  /** Why nothing is built of a shape for some time. */
+  #blocked: { readonly reason: string; readonly shape: string; readonly until: number } | undefined;
+
+  private constructor(parts: Parts, args: CollectionArgs, copies: Copies) {
+    this.#parts = parts;
+    this.#args = args;
+    this.#copies = copies;
+  }
+
+  static async open(parts: Parts, args: CollectionArgs): Promise<Collection> {
+    const collection = new Collection(parts, args, await Copies.open(parts, args.declared.name));
+    await collection.#look();
+    return collection;
+  }
+
+  /** Does a little of everything that is to do. */
+  async step(): Promise<Progress> {
+    if (Date.now() - this.#lookedAt >= lookEvery) await this.#look();
+    const { state } = this.#copies;
+    const { plan } = this.#inspection;
+    if (!plan) return "idle";
+    const reason = this.#reasonToBuild();
+    if (reason !== undefined && this.#args.loading.size === 0) await this.#build(plan, reason);
+    const progress = [
+      state.live && (await this.#follower(plan, state.live).step()),
+      state.next && (await this.#advance(plan, state.next)),
+    ];
+    if (!state.next?.load) this.#args.loading.delete(this.#args.declared.name);
+    if (state.live && this.#isComparisonDue() && !state.live.covered) {
+      await this.#follower(plan, state.live).compare();
+      return "busy";
+    }
+    return progress.find((each) => each === "busy") ?? progress.find((each) => each === "waiting") ?? "idle";
+  }
+
+  /** Begins what a person asks for. Resolves with the reason if it cannot. */
+  async begin(command: Command): Promise<string | undefined> {
+    await this.#look();
+    const { state } = this.#copies;
+    const { live, former } = state;
+    const { plan, problems } = this.#inspection;
+    if (!plan || (problems.length > 0 && command !== "back")) return problems.join("; ");
+    if (command === "rebuild") {
+      Object.assign(state, { next: undefined, rejected: undefined });
+      this.#blocked = undefined;
+      if (live) live.outdated = "somebody asked for it";
+    } else if (command === "compare") {
+      if (!live) return "it has not been built yet";
+      this.#follower(plan, live).distrust();
+    } else {
+      if (!former) return "there is no former collection: it is kept for an hour, and until the next build";
+      // Its events may be gone, or call for a rebuild: a comparison makes up for them.
+      const start = { ...(await startingPoint(this.#parts, plan)), log: plan.log };
+      this.#switchTo({ ...former.copy, ...start, outdated: undefined, storage: undefined });
+      state.rejected = plan.shape;
+    }
+    await this.#look();
+    return undefined;
+  }
+
+  report(): Report {
+    const { state, counts } = this.#copies;
+    const { name } = this.#args.declared;
+    return reportOf({
+      state,
+      counts,
+      reasonToBuild: this.#reasonToBuild(),
+      isComparing: this.#isComparisonDue(),
+      isRejected: state.rejected !== undefined && state.live?.shape !== state.rejected,
+      problems: [
+        ...this.#inspection.problems,
+        ...(this.#blocked ? [`it is not built: ${this.#blocked.reason}`] : []),
+        ...(counts.has(name)
+          ? [`Typesense has a collection of this name, which hides the alias. Delete it when it is no longer needed`]
+          : []),
+      ],
+    });
+  }
+
+  close(): void {
+    for (const follower of this.#followers.splice(0)) follower.close();
+    this.#args.loading.delete(this.#args.declared.name);
+  }
+
+  /** Reads the catalog again, and stores the state. */
+  async #look(): Promise<void> {
+    const { state } = this.#copies;
+    const inspection = await this.#parts.source.inspect(this.#args.declared);
+    if (JSON.stringify(inspection) !== JSON.stringify(this.#inspection)) this.close();
+    this.#inspection = inspection;
+    const { plan, problems } = inspection;
+    if (problems.length > 0 || state.next?.shape !== plan?.shape) state.next = undefined;
+    // It may miss changes meanwhile.
+    if (problems.length > 0 && state.live) state.live.storage = undefined;
+    if (plan && state.rejected !== plan.shape) state.rejected = undefined;
+    for (const copy of [state.live, state.next]) {
+      if (!plan || !copy || copy.log === plan.log) continue;
+      Object.assign(copy, { log: plan.log, outdated: "the replication slot, the servers or the topics are new" });
+    }
+    if (this.#blocked?.shape !== plan?.shape || Date.now() > (this.#blocked?.until ?? 0)) this.#blocked = undefined;
+    if (plan && state.next?.load) {
+      this.#args.loading.add(this.#args.declared.name);
+      this.#block(plan, await lackOfMemory(this.#parts, 0), hour);
+    }
+    await this.#reconcile();
+    this.#lookedAt = Date.now();
+  }
+
+  async #reconcile(): Promise<void> {
+    await this.#copies.reconcile();
+    const { live, next } = this.#copies.state;
+    const isUsed = ({ copy }: Follower) => copy === live || copy === next;
+    for (const follower of this.#followers) if (!isUsed(follower)) follower.close();
+    this.#followers = this.#followers.filter(isUsed);
+  }
+
+  #follower(plan: Plan, copy: Copy): Follower {
+    const known = this.#followers.find((follower) => follower.copy === copy);
+    if (known) return known;
+    const follower = new Follower(this.#parts, plan, copy);
+    this.#followers.push(follower);
+    return follower;
+  }
+
+  #reasonToBuild(): string | undefined {
+    const { live, next, rejected } = this.#copies.state;
+    const { plan, problems } = this.#inspection;
+    if (!plan || problems.length > 0 || next || this.#blocked || rejected !== undefined) return undefined;
+    if (!live) return "Typesense does not have it";
+    return live.shape === plan.shape ? live.outdated : "its declaration or its view has changed";
+  }
+
+  /** A comparison also repairs an outdated copy that cannot be replaced. */
+  #isComparisonDue(): boolean {
+    const { live, next } = this.#copies.state;
+    const { plan, problems } = this.#inspection;
+    if (!plan || problems.length > 0 || !live || next || this.#reasonToBuild() !== undefined) return false;
+    const lastNight = Date.now() - ((Date.now() - this.#args.comparisonHour * hour) % (24 * hour));
+    return live.outdated !== undefined || live.storage !== plan.storage || live.comparedAt < lastNight;
+  }
+
+  async #build(plan: Plan, reason: string): Promise<void> {
+    const { declared, loading } = this.#args;
+    const { source, index, tell } = this.#parts;
+    const { state } = this.#copies;
+    loading.add(declared.name);
+    state.former = undefined;
+    await this.#reconcile();
+    const rows = await source.count(plan.documents);
+    this.#block(plan, await lackOfMemory(this.#parts, await memoryFor(this.#parts, declared, rows)), 5 * minute);
+    if (this.#blocked) return;
+    const start = await startingPoint(this.#parts, plan);
+    const name = this.#copies.newName();
+    await index.create(name, declared.schema);
+    const { shape, log, storage } = plan;
+    const load = { read: 0, refused: 0, rows };
+    state.next = { name, reason, shape, log, storage, comparedAt: Date.now(), refused: [], load, ...start };
+    tell(`${name} is built from ${rows} rows: ${reason}`);
+    await this.#reconcile();
+  }
+
+  async #advance(plan: Plan, next: Copy): Promise<Progress> {
+    const { index } = this.#parts;
+    const { live } = this.#copies.state;
+    const { load } = next;
+    const progress = await this.#follower(plan, next).step();
+    // A mistake in a declaration or a migration must not empty the search.
+    if (load && !next.load && 2 * load.refused > load.read && live) {
+      const [{ id, reason } = { id: "", reason: "" }] = next.refused;
+      this.#block(
+        plan,
+        `${load.refused} of ${load.read} rows are refused, such as ${JSON.stringify(id)}: ${reason}`,
+        hour,
+      );
+      await this.#reconcile();
+    } else if (!next.covered && !(await index.isOnAllNodes(next.name))) {
+      return "waiting";
+    } else if (!next.covered) {
+      await index.copyTuning(this.#args.declared.name, next.name);
+      this.#switchTo(next);
+      await this.#reconcile();
+    }
+    return progress;
+  }
+
+  #switchTo(copy: Copy): void {
+    const { state } = this.#copies;
+    state.former = state.live && { copy: state.live, until: Date.now() + hour };
+    Object.assign(state, { live: copy, next: undefined });
+  }
+
+  #block({ shape }: Plan, reason: string | undefined, time: number): void {
+    if (reason === undefined) return;
+    this.#copies.state.next = undefined;
+    this.#blocked = { reason, shape, until: Date.now() + time };
+    this.#parts.tell(`${this.#args.declared.name} is not built: ${reason}`);
+  }
+}

@@ -1,0 +1,65 @@
+/** What `npm run search` and `npm run status` run in a worker's pod. Each resolves with its exit code. */
+import { randomUUID } from "node:crypto";
+import { setTimeout as pause } from "node:timers/promises";
+import type { Desk } from "./desk.ts";
+import { statusOf, type Command, type Posted } from "./report.ts";
+
+type Print = (line: string) => void;
+
+/** Seconds that the active worker has to take a request, and that a lost one has to be replaced. */
+const patience = 60;
+
+function printStatus(posted: Posted, print: Print): boolean {
+  const { line, problems, isWell } = statusOf(posted, Date.now());
+  print(`${(isWell ? "ready" : "failing").padEnd(10)} ${line}`);
+  for (const problem of problems) print(`  ${problem}`);
+  return isWell;
+}
+
+export async function status(desk: Desk, print: Print): Promise<number> {
+  return (await desk.read()).map((posted) => printStatus(posted, print)).every(Boolean) ? 0 : 1;
+}
+
+/** Asks the active worker, and prints its progress until it is done. */
+export async function request(desk: Desk, command: Command, name: string, print: Print): Promise<number> {
+  const read = async () => (await desk.read()).find(({ collection }) => collection === name);
+  const before = await read();
+  if (!before) {
+    print(
+      `No collection ${JSON.stringify(name)} is declared. Declared: ${(await desk.read()).map((each) => each.collection).join(", ")}`,
+    );
+    return 2;
+  }
+  const id = randomUUID();
+  await desk.request(name, { id, command });
+  let [isAnswered, deadline, shown] = [false, Date.now() + patience * 1000, ""];
+  for (;;) {
+    await pause(500);
+    const posted = (await read()) ?? before;
+    const { answer, activity, live, problems = [] } = posted.report ?? {};
+    if (answer?.id === id && answer.refusal !== undefined) {
+      print(`Nothing was changed in ${name}: ${answer.refusal}`);
+      return 1;
+    }
+    isAnswered ||= answer?.id === id;
+    if (isAnswered && activity === undefined) {
+      printStatus(posted, print);
+      const isDone = command === "compare" ? problems.length === 0 : live?.name !== before.report?.live?.name;
+      return isDone ? 0 : 1;
+    }
+    if (isAnswered && activity !== undefined && activity !== shown) {
+      print(`${name}: ${activity}`);
+      shown = activity;
+    }
+    if (isAnswered && posted.failure === null && !posted.report?.isFailing)
+      deadline = (posted.reportedAt ?? 0) + patience * 1000;
+    if (Date.now() > deadline) {
+      if (!isAnswered) await desk.request(name, null);
+      printStatus(posted, print);
+      print(
+        isAnswered ? "The workers go on with it when they can." : "No worker has answered. The request is withdrawn.",
+      );
+      return 1;
+    }
+  }
+}

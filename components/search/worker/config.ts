@@ -1,0 +1,45 @@
+import type { CollectionSettings, Link } from "../../settings/search.ts";
+
+/** A collection as the settings declare it. */
+export interface Declaration {
+  /** The alias that applications search. */
+  readonly name: string;
+  /** SCHEMA.NAME of the table or view. */
+  readonly documents: string;
+  /** What Typesense is told. */
+  readonly schema: Omit<CollectionSettings, "documents" | "changes">;
+  readonly links: readonly Link[];
+}
+
+/** What the stack tells the workers, in `config.json`. */
+export interface Config {
+  readonly collections: readonly Declaration[];
+  readonly comparisonHour: number;
+  readonly postgresql: {
+    readonly host: string;
+    readonly port: number;
+    readonly database: string;
+    /** Name of the servers that share one log. */
+    readonly logName: string;
+    /** Most connections that read rows. */
+    readonly connections: number;
+  };
+  readonly kafka: { readonly brokers: readonly string[]; readonly mechanism: string; readonly topicPrefix: string };
+  /** The URL of each node, and the memory limit of one in bytes. */
+  readonly typesense: { readonly nodes: readonly string[]; readonly memoryLimit: number };
+  readonly metricsPort: number;
+}
+
+export interface Login {
+  readonly username: string;
+  readonly password: string;
+}
+
+/** The collection with the workers' state: a document for each alias. */
+export const stateCollection = "nx_search_state";
+
+/** The collections behind an alias have this name and a time. */
+export const copyPrefix = (alias: string): string => `${alias}_nx_`;
+
+/** Regular expression for the names of the collections behind an alias. */
+export const copyPattern = (alias: string): string => `${copyPrefix(alias)}[0-9]{17}`;

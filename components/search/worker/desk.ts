@@ -1,0 +1,101 @@
+/** Where workers and commands meet, in the primary: a lock says who works, and a table has the reports and the requests. */
+import pg from "pg";
+import type { Config, Login } from "./config.ts";
+import type { Command, Posted, Report } from "./report.ts";
+import { connection } from "./source.ts";
+
+export interface Request {
+  readonly id: string;
+  readonly command: Command;
+}
+
+/** Key of the advisory lock: "nxsearch" in ASCII. */
+const lock = "7960239220641129320";
+
+/** PostgreSQL takes the lock from a worker that hangs, or whose machine is lost. */
+const session = { idle_session_timeout: "10s", statement_timeout: "5s" };
+
+export class Desk {
+  readonly #client: pg.Client;
+  readonly #names: readonly string[];
+
+  private constructor(client: pg.Client, names: readonly string[]) {
+    this.#client = client;
+    this.#names = names;
+  }
+
+  static async open(
+    { postgresql, collections }: Pick<Config, "postgresql" | "collections">,
+    login: Login,
+  ): Promise<Desk> {
+    const client = new pg.Client({
+      ...connection(postgresql, login, session),
+      connectionTimeoutMillis: 5000,
+      query_timeout: 8000,
+    });
+    // The next statement fails too.
+    client.on("error", () => undefined);
+    await client.connect();
+    return new Desk(
+      client,
+      collections.map(({ name }) => name),
+    );
+  }
+
+  /** Frees the lock. */
+  close(): Promise<void> {
+    return this.#client.end();
+  }
+
+  /** Whether this session has got the lock. A replica would grant it too. */
+  async tryLock(): Promise<boolean> {
+    const text = `select not pg_is_in_recovery() and pg_try_advisory_lock(${lock}) as locked`;
+    return (await this.#client.query<{ locked: boolean }>(text)).rows[0]?.locked === true;
+  }
+
+  /** The reports of all declared collections. */
+  async read(): Promise<Posted[]> {
+    const { rows } = await this.#client.query<Posted>(
+      `select collection, report, (extract(epoch from reported) * 1000)::float8 as "reportedAt", failure
+         from unnest($1::text[]) collection left join debezium.search_report using (collection) order by collection`,
+      [this.#names],
+    );
+    return rows;
+  }
+
+  async post(reports: ReadonlyMap<string, Report>): Promise<void> {
+    await this.#client.query(
+      `insert into debezium.search_report (collection, report, reported)
+       select *, now() from unnest($1::text[], $2::json[])
+       on conflict (collection) do update set (report, reported, failure) = (excluded.report, excluded.reported, null)`,
+      [[...reports.keys()], [...reports.values()].map((report) => JSON.stringify(report))],
+    );
+  }
+
+  async postFailure(failure: string): Promise<void> {
+    await this.#client.query(
+      `insert into debezium.search_report (collection, failure) select unnest($1::text[]), $2
+       on conflict (collection) do update set failure = excluded.failure`,
+      [this.#names, failure],
+    );
+  }
+
+  /** Leaves a request for the active worker, or withdraws it with null. */
+  async request(collection: string, request: Request | null): Promise<void> {
+    await this.#client.query(
+      `insert into debezium.search_report (collection, request) values ($1, $2)
+       on conflict (collection) do update set request = excluded.request`,
+      [collection, request],
+    );
+  }
+
+  /** The open requests, which nobody else gets then. */
+  async takeRequests(): Promise<{ collection: string; request: Request }[]> {
+    const { rows } = await this.#client.query<{ collection: string; request: Request }>(
+      `update debezium.search_report taken set request = null
+         from (select collection, request from debezium.search_report where request is not null for update) asked
+        where taken.collection = asked.collection returning asked.*`,
+    );
+    return rows;
+  }
+}

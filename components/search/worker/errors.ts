@@ -1,0 +1,19 @@
+/** An error on one line. The Kafka client and Node wrap the cause in general words. */
+export function explain(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  const inner: unknown = error instanceof AggregateError ? error.errors[0] : error.cause;
+  const cause = inner === undefined ? "" : explain(inner);
+  return (error.message.includes(cause) ? error.message : `${error.message} ${cause}`).replace(/\s+/g, " ").trim();
+}
+
+/** Nobody knows whether a write has happened, or will: the worker must stop, and the next one begins with a new key. */
+export class Uncertain extends Error {}
+
+/** Fails if there is no result in time. The work itself goes on. */
+export async function within<Result>(seconds: number, work: Promise<Result>): Promise<Result> {
+  let timer: NodeJS.Timeout | undefined;
+  const late = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(new Error(`no answer in ${seconds} s`)), seconds * 1000);
+  });
+  return Promise.race([work, late]).finally(() => clearTimeout(timer));
+}

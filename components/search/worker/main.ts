@@ -1,0 +1,55 @@
+/** Entry point of both containers of a worker's pod, and of the commands that run in it. */
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { request, status } from "./commands.ts";
+import type { Config, Login } from "./config.ts";
+import { Desk } from "./desk.ts";
+import { explain } from "./errors.ts";
+import { serveKeys } from "./keys.ts";
+import { commands, metricsOf } from "./report.ts";
+import { Worker } from "./work.ts";
+
+const { CONFIG = "", CREDENTIALS = "", KEYS: keys = "" } = process.env;
+const config = JSON.parse(readFileSync(CONFIG, "utf8")) as Config;
+const secret = (file: string) => readFileSync(`${CREDENTIALS}/${file}`, "utf8");
+const login = (store: string): Login => ({
+  username: secret(`${store}/username`),
+  password: secret(`${store}/password`),
+});
+
+/** Lines have keys and messages of the database's users, which must not act on a terminal. */
+const print = (line: string) => console.log(line.replace(/\p{Cc}/gu, " "));
+
+async function main(word = "", collection = ""): Promise<number | undefined> {
+  if (word === "keys") {
+    serveKeys(keys, config, secret("typesense/key"));
+    return undefined;
+  }
+  if (word === "work") {
+    const worker = new Worker({ config, postgresql: login("postgresql"), kafka: login("kafka"), keys, tell: print });
+    createServer((_, response) => {
+      response
+        .writeHead(200, { "content-type": "text/plain; version=0.0.4" })
+        .end(metricsOf(worker.posted, Date.now()));
+    }).listen(config.metricsPort);
+    return worker.run();
+  }
+  const command = commands.find((each) => each === word);
+  if (!command && word !== "status") throw new Error(`the command is not one of status, ${commands.join(", ")}`);
+  const desk = await Desk.open(config, login("postgresql"));
+  return command ? request(desk, command, collection, print) : status(desk, print);
+}
+
+// Any moment is good: the next worker continues from the stored state.
+process.once("SIGTERM", () => process.exit(0));
+main(...process.argv.slice(2)).then(
+  (code) => code !== undefined && process.exit(code),
+  (error: unknown) => {
+    // Of a database that is new, or whose volumes were lost.
+    const isUnprepared = /^(28|3F|42)/.test((error as { code?: string }).code ?? "");
+    const repair =
+      ". Repair it: kubectl delete job --namespace nx-persistent nx-postgresql-search-init && pulumi up --refresh";
+    print(`${"failing".padEnd(10)} ${explain(error)}${isUnprepared ? repair : ""}`);
+    process.exit(1);
+  },
+);

@@ -1,0 +1,115 @@
+/** What a collection needs of PostgreSQL, Kafka and Typesense. */
+import type { Declaration } from "./config.ts";
+import type { ColumnName } from "./description.ts";
+import type { Inspection } from "./plan.ts";
+import type { Snapshot } from "./snapshot.ts";
+
+/** A row of the view, as JSON. */
+export interface Document {
+  readonly id: string;
+  readonly json: string;
+}
+
+/** A row that cannot become a document. */
+export interface Refused {
+  readonly id: string;
+  readonly reason: string;
+}
+
+export interface Rows {
+  readonly documents: readonly Document[];
+  readonly refused: readonly Refused[];
+}
+
+/** Asks for the values of `yields` in the rows of a table whose column has a value. */
+export interface Question extends ColumnName {
+  readonly value: string;
+  readonly yields: string;
+  /** The last value of the former page. */
+  readonly after?: string | undefined;
+}
+
+/** The primary. */
+export interface Source {
+  inspect(declared: Declaration): Promise<Inspection>;
+  snapshot(): Promise<Snapshot>;
+  count(view: string): Promise<number>;
+  /** The next ids in their order. */
+  ids(view: string, after: string | undefined, limit: number): Promise<readonly string[]>;
+  rows(view: string, ids: readonly string[]): Promise<Rows>;
+  /** For each question the next distinct values, in their order. */
+  lookUp(questions: readonly Question[], limit: number): Promise<readonly (readonly string[])[]>;
+}
+
+/** By topic: its id, and the next offset of each partition. A topic that is not listed is read from its first event. */
+export type Positions = Readonly<Record<string, { readonly id: string; readonly offsets: readonly number[] }>>;
+
+/** What search takes from an event. */
+export interface Change {
+  readonly table: string;
+  /** Time of the commit, in milliseconds. */
+  readonly at: number;
+  /** Unset for a row that a snapshot has read. */
+  readonly transaction: number | undefined;
+  readonly isTruncate: boolean;
+  /** The watched columns, before and after. */
+  readonly values: readonly { readonly column: string; readonly value: string }[];
+}
+
+export interface Batch {
+  readonly changes: readonly Change[];
+  /** After these changes. */
+  readonly positions: Positions;
+  /** Whether Kafka had no further event when it was asked. */
+  readonly isAtEnd: boolean;
+  /** Whether events at the positions are gone. */
+  readonly isLost: boolean;
+  /** When every broker had last answered. */
+  readonly heardAt: number;
+  /** Time of Debezium's last heartbeat among them. */
+  readonly heartbeatAt: number | undefined;
+}
+
+export interface Reader {
+  /** What has arrived since the last call. Does not wait. */
+  take(): Batch;
+  close(): void;
+}
+
+/** Debezium's topics. */
+export interface Log {
+  /** The positions of a minute ago: transactions of earlier events are visible by now. */
+  recent(watched: readonly ColumnName[]): Promise<Positions>;
+  read(watched: readonly ColumnName[], from: Positions): Reader;
+}
+
+/** Typesense. Collections are named by their own names, never by an alias. */
+export interface Index {
+  /** The number of documents, by collection. */
+  collections(): Promise<ReadonlyMap<string, number>>;
+  create(collection: string, schema: Declaration["schema"]): Promise<void>;
+  drop(collection: string): Promise<void>;
+  target(alias: string): Promise<string | undefined>;
+  point(alias: string, collection: string): Promise<void>;
+  /** Gives a collection the synonyms and curations that searches for the alias have now. */
+  copyTuning(alias: string, collection: string): Promise<void>;
+  write(collection: string, documents: readonly Document[]): Promise<readonly Refused[]>;
+  remove(collection: string, ids: readonly string[]): Promise<void>;
+  stored(collection: string, ids: readonly string[]): Promise<readonly Document[]>;
+  /** All ids, in pages. */
+  ids(collection: string): AsyncIterable<readonly string[]>;
+  /** Whether every node that answers has as many documents as the leader. */
+  isOnAllNodes(collection: string): Promise<boolean>;
+  /** Bytes that a node uses, and that its pod may use. */
+  memory(): Promise<{ readonly used: number; readonly limit: number }>;
+  state(alias: string): Promise<string | undefined>;
+  save(alias: string, state: string): Promise<void>;
+}
+
+export interface Parts {
+  readonly source: Source;
+  readonly log: Log;
+  readonly index: Index;
+  /** Writes a line to the pod's log. */
+  readonly tell: (line: string) => void;
+}

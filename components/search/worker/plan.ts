@@ -1,0 +1,95 @@
+/** Makes of a declaration and the catalog what a collection follows, and finds what speaks against building it. */
+import { createHash } from "node:crypto";
+import type { Declaration } from "./config.ts";
+import type { Column, Description, Relation } from "./description.ts";
+import { checkLinks, isKeyType, type Way } from "./links.ts";
+
+export interface Plan {
+  /** SCHEMA.NAME of the table or view. */
+  readonly documents: string;
+  readonly ways: readonly Way[];
+  /** Digest of the declaration and the view. */
+  readonly shape: string;
+  /** Changes where events may be missing: with the slot, the servers and the topics. */
+  readonly log: string;
+  /** Changes where rows may have changed without an event. */
+  readonly storage: string;
+}
+
+export interface Inspection {
+  /** Unset if no document can be read. */
+  readonly plan?: Plan;
+  /** With one of these, nothing is built. A collection that exists follows as well as it can. */
+  readonly problems: readonly string[];
+}
+
+type Field = Declaration["schema"]["fields"][number];
+
+const wholeNumbers = ["int2", "int4", "int8"];
+const numbers = [...wholeNumbers, "float4", "float8", "numeric"];
+
+/** Whether Typesense takes what `to_jsonb` makes of a column's values. */
+function fits({ type }: Field, { base, isArray }: Column): boolean {
+  if (type === "auto" || base === "json" || base === "jsonb") return true;
+  const single = type.replace(/\[\]$|\*$/, "");
+  if (single === "geopoint") return isArray && numbers.includes(base);
+  if (type !== "string*" && isArray !== type.endsWith("[]")) return false;
+  if (single === "int32" || single === "int64") return wholeNumbers.includes(base);
+  if (single === "float") return numbers.includes(base);
+  if (single === "bool") return base === "bool";
+  if (single === "object") return base === "record";
+  return ![...numbers, "bool", "record"].includes(base);
+}
+
+function fieldProblems(field: Field, { name: view, columns }: Relation): string[] {
+  const { name, type } = field;
+  // Typesense's `id` is always text, and other names are regular expressions or paths into objects.
+  if (name === "id" || !/^\w+$/.test(name)) return [];
+  const column = columns.find((each) => each.name === name);
+  if (!column)
+    return [`the field ${name} is no column of ${view}, which has ${columns.map((each) => each.name).join(", ")}`];
+  if (fits(field, column)) return [];
+  const isTime = type === "int64" && /^(date|timestamp)/.test(column.base) && !column.isArray;
+  const fix = isTime
+    ? `Use a view with extract(epoch from ${name})::bigint`
+    : "Change the field, or cast the column in a view";
+  return [`the field ${name} is ${type}, and the column of ${view} is ${column.type}. ${fix}`];
+}
+
+const digest = (value: unknown) => createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 16);
+
+/** @param log names of the servers and of the topics */
+export function inspect(declared: Declaration, description: Description, log: readonly string[]): Inspection {
+  const { documents, schema } = declared;
+  const relation = description.relations.find(({ name }) => name === documents);
+  if (!relation)
+    return {
+      problems: [`the database has no table or view ${documents}. It is indexed when a migration has created it`],
+    };
+  const id = relation.columns.find(({ name }) => name === "id");
+  if (!id)
+    return { problems: [`${documents} has no column id. Use a view that calls its key so: select KEY as id, ...`] };
+  if (!isKeyType(id)) return { problems: [`${documents}.id is ${id.type}: it must be a whole number, uuid or text`] };
+  const { ways, problems } = checkLinks(relation, declared.links, description);
+  if (relation.kind === "m" || relation.kind === "f") return { problems };
+  const columns = relation.columns.map(({ name, type }) => [name, type]);
+  // In any order: Pulumi and people sort lines.
+  const lines = ways.map((way) => JSON.stringify(way)).sort();
+  return {
+    plan: {
+      documents,
+      ways,
+      shape: digest([documents, schema, lines, columns, description.definition]),
+      log: digest([log, description.slot]),
+      storage: description.storage,
+    },
+    problems: [
+      ...problems,
+      ...description.unstable.map(
+        (call) =>
+          `${documents} uses ${call}, which changes without an event. Put the time into the document, and filter when you search`,
+      ),
+      ...schema.fields.flatMap((field) => fieldProblems(field, relation)),
+    ],
+  };
+}

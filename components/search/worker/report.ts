@@ -1,0 +1,121 @@
+/** How a collection is, for `npm run search`, `npm run status` and Prometheus. Times are in milliseconds. */
+import type { State } from "./state.ts";
+
+export const commands = ["rebuild", "back", "compare"] as const;
+export type Command = (typeof commands)[number];
+
+export interface Report {
+  /** Unset until a copy answers searches. */
+  readonly live?: {
+    readonly name: string;
+    readonly documents: number;
+    readonly followedAt: number;
+    readonly lag: number;
+    readonly heartbeatAt: number | undefined;
+  };
+  /** What is being done beside following events. */
+  readonly activity?: string | undefined;
+  readonly problems: readonly string[];
+  /** Whether the collection is stopped by an error, which is the first problem. */
+  readonly isFailing?: boolean;
+  /** To the last request of a person. */
+  readonly answer?: { readonly id: string; readonly refusal: string | undefined } | undefined;
+}
+
+interface Facts {
+  readonly state: State;
+  readonly counts: ReadonlyMap<string, number>;
+  readonly reasonToBuild: string | undefined;
+  readonly isComparing: boolean;
+  readonly isRejected: boolean;
+  readonly problems: readonly string[];
+}
+
+const number = (value: number) => value.toLocaleString("en-US");
+
+function activityOf({ state: { next }, reasonToBuild, isComparing }: Facts): string | undefined {
+  if (next?.load) return `building, ${number(next.load.read)} of ${number(next.load.rows)} rows read: ${next.reason}`;
+  if (next) return `building, catching up: ${next.reason}`;
+  if (reasonToBuild !== undefined) return `waiting to be built: ${reasonToBuild}`;
+  return isComparing ? "comparing with the view" : undefined;
+}
+
+function refusals({ live }: State): string[] {
+  const { refused = [], hasMoreRefused = false } = live ?? {};
+  const shown = refused.slice(0, 5).map(({ id, reason }) => `the row ${JSON.stringify(id)} is refused: ${reason}`);
+  if (refused.length === shown.length && !hasMoreRefused) return shown;
+  return [...shown, "more rows were refused. The workers' log has all keys, and a comparison tries them again"];
+}
+
+export function reportOf(facts: Facts): Report {
+  const { state, counts, isRejected } = facts;
+  const { live } = state;
+  const rejected = "somebody went back to a collection of a former declaration or view. Change that, or rebuild it";
+  return {
+    ...(live && {
+      live: {
+        name: live.name,
+        documents: counts.get(live.name) ?? 0,
+        followedAt: live.followedAt,
+        lag: live.lag,
+        heartbeatAt: live.heartbeatAt,
+      },
+    }),
+    activity: activityOf(facts),
+    problems: [...facts.problems, ...(isRejected ? [rejected] : []), ...refusals(state)],
+  };
+}
+
+/** A report as the database has it. */
+export interface Posted {
+  readonly collection: string;
+  readonly report: Report | null;
+  readonly reportedAt: number | null;
+  /** Why the last worker has stopped. */
+  readonly failure: string | null;
+}
+
+/** Seconds. A report is a few seconds old when all is well, and Debezium writes a heartbeat every ten. */
+const patience = { following: 5, report: 20, behind: 60, heartbeat: 60 };
+
+/** What a report means now: one that is not renewed falls behind. Ages are in seconds. */
+export function statusOf({ collection, report, reportedAt, failure }: Posted, now: number) {
+  const age = (time: number) => Math.max(0, now - time) / 1000;
+  const { live, activity, problems = [] } = report ?? {};
+  const behind = live && live.lag / 1000 + Math.max(0, age(live.followedAt) - patience.following);
+  const heartbeat = live?.heartbeatAt === undefined ? undefined : age(live.heartbeatAt);
+  const logs = "kubectl logs --namespace nx-search --selector app.kubernetes.io/name=nx-search-worker --tail=50";
+  const isSilent = reportedAt === null || age(reportedAt) > patience.report;
+  const all = [
+    ...(failure !== null || isSilent
+      ? [`no worker follows it${failure === null ? "" : `: ${failure}`}. See: ${logs}`]
+      : []),
+    ...problems,
+  ];
+  const figures = live
+    ? `${number(live.documents)} documents, ${behind?.toFixed(1)} s behind, ` +
+      (heartbeat === undefined ? "no heartbeat yet" : `heartbeat ${heartbeat.toFixed(0)} s ago`)
+    : "not built yet";
+  const isLate = (behind ?? 0) > patience.behind || (heartbeat ?? Infinity) > patience.heartbeat;
+  const line = `${collection}: ${figures}${activity === undefined ? "" : `; ${activity}`}`;
+  return { line, problems: all, isWell: all.length === 0 && !isLate, documents: live?.documents, behind, heartbeat };
+}
+
+/** In Prometheus' text format. Both workers tell the same, also while neither can work. */
+export function metricsOf(posted: readonly Posted[], now: number): string {
+  const gauge = (name: string, help: string, valueOf: (status: ReturnType<typeof statusOf>) => number | undefined) => [
+    `# HELP bana_search_${name} ${help}`,
+    `# TYPE bana_search_${name} gauge`,
+    ...posted.flatMap((each) => {
+      const value = valueOf(statusOf(each, now));
+      return value === undefined ? [] : [`bana_search_${name}{collection="${each.collection}"} ${value}`];
+    }),
+  ];
+  return [
+    ...gauge("documents", "Documents in the collection.", ({ documents }) => documents),
+    ...gauge("behind_seconds", "Time from a commit until it can be searched.", ({ behind }) => behind),
+    ...gauge("heartbeat_age_seconds", "Age of the last heartbeat of Debezium.", ({ heartbeat }) => heartbeat),
+    ...gauge("problems", "Problems that the command `search` names.", ({ problems }) => problems.length),
+    "",
+  ].join("\n");
+}

@@ -1,0 +1,108 @@
+/** A worker: waits for the lock, runs all collections while it has it, and begins again after any failure of its own. */
+import { setTimeout as pause } from "node:timers/promises";
+import type { Config, Login } from "./config.ts";
+import { Desk } from "./desk.ts";
+import { explain } from "./errors.ts";
+import { Topics } from "./kafka.ts";
+import { newKey } from "./keys.ts";
+import type { Posted } from "./report.ts";
+import { Runner } from "./runner.ts";
+import { Primary } from "./source.ts";
+import { TypesenseIndex } from "./typesense.ts";
+
+export interface WorkerArgs {
+  readonly config: Config;
+  readonly postgresql: Login;
+  readonly kafka: Login;
+  /** Socket of the sidecar. */
+  readonly keys: string;
+  readonly tell: (line: string) => void;
+}
+
+/** Milliseconds between two visits to the desk. */
+const visitEvery = 1000;
+
+export class Worker {
+  /** What the desk has last had. */
+  posted: readonly Posted[];
+  readonly #args: WorkerArgs;
+  #lastFailure = "";
+
+  constructor(args: WorkerArgs) {
+    this.#args = args;
+    this.posted = args.config.collections.map(({ name }) => ({
+      collection: name,
+      report: null,
+      reportedAt: null,
+      failure: null,
+    }));
+  }
+
+  async run(): Promise<never> {
+    for (;;) {
+      await this.#term().catch((error: unknown) => {
+        if (explain(error) !== this.#lastFailure) this.#args.tell(`stopped: ${explain(error)}`);
+        this.#lastFailure = explain(error);
+      });
+      // Longer than a visit: the other worker has its turn first.
+      await pause(2 * visitEvery);
+    }
+  }
+
+  async #term(): Promise<void> {
+    const desk = await Desk.open(this.#args.config, this.#args.postgresql);
+    try {
+      do this.posted = await desk.read();
+      while (!(await desk.tryLock()) && (await pause(visitEvery, true)));
+      await this.#lead(desk).catch(async (error: unknown) => {
+        // It may be the desk that has failed.
+        await desk.postFailure(explain(error)).catch(() => undefined);
+        throw error;
+      });
+    } finally {
+      void desk.close();
+    }
+  }
+
+  async #lead(desk: Desk): Promise<void> {
+    const { config, postgresql, kafka, keys, tell } = this.#args;
+    const index = new TypesenseIndex(config.typesense, await newKey(keys));
+    await index.prepare();
+    // Also shows that the lock has lasted until now.
+    this.posted = await desk.read();
+    tell("this worker is the active one");
+    const loading = new Set<string>();
+    const runners = new Map(
+      config.collections.map((declared) => {
+        const last = this.posted.find(({ collection }) => collection === declared.name)?.report ?? null;
+        return [declared.name, new Runner({ declared, comparisonHour: config.comparisonHour, loading }, last)];
+      }),
+    );
+    const source = new Primary(config, postgresql);
+    const stop = new AbortController();
+    const running = [...runners.values()].map(async (runner) => {
+      const log = new Topics(config.kafka, kafka, runner.wake, tell);
+      await runner
+        .run({ source, index, log, tell }, stop.signal)
+        .finally(() => void log.close().catch(() => undefined));
+    });
+    try {
+      await Promise.race([...running, this.#visit(desk, runners, stop.signal)]);
+    } finally {
+      // Nobody waits for what is on its way: the next key makes it harmless.
+      stop.abort();
+      index.close();
+      void source.close();
+    }
+  }
+
+  async #visit(desk: Desk, runners: ReadonlyMap<string, Runner>, stopped: AbortSignal): Promise<void> {
+    for (;;) {
+      await pause(visitEvery, undefined, { signal: stopped });
+      await desk.post(new Map([...runners].map(([name, runner]) => [name, runner.report()])));
+      for (const { collection, request } of await desk.takeRequests()) runners.get(collection)?.ask(request);
+      this.posted = await desk.read();
+      this.#lastFailure = "";
+    }
+  }
+}

@@ -1,0 +1,76 @@
+/** Makes documents of a copy what the view has now. */
+import type { Parts, Refused, Rows } from "./parts.ts";
+import type { Plan } from "./plan.ts";
+import type { Copy } from "./state.ts";
+
+/** Of one statement and one import. The first is small, because nothing is known of the documents' size. */
+const page = { first: 50, rows: 2000, bytes: 1_000_000 };
+/** The state is written every few seconds: only the pod's log has all keys. */
+const keptRefusals = 100;
+
+/** What the view has for some ids. */
+export interface Page extends Rows {
+  readonly ids: readonly string[];
+}
+
+export class Writer {
+  readonly #parts: Parts;
+  readonly #plan: Plan;
+  readonly #copy: Copy;
+  #size = page.first;
+
+  constructor(parts: Parts, plan: Plan, copy: Copy) {
+    this.#parts = parts;
+    this.#plan = plan;
+    this.#copy = copy;
+  }
+
+  /** The next rows in the order of their ids; undefined after the last. */
+  async pageAfter(id: string | undefined): Promise<Page | undefined> {
+    const ids = await this.#parts.source.ids(this.#plan.documents, id, this.#size);
+    return ids.length === 0 ? undefined : this.#read(ids);
+  }
+
+  /** What the view has for these ids. */
+  async *pagesOf(ids: readonly string[]): AsyncGenerator<Page> {
+    for (let start = 0; start < ids.length;) {
+      const some = ids.slice(start, start + this.#size);
+      start += some.length;
+      yield await this.#read(some);
+    }
+  }
+
+  /** Writes the rows, and deletes the documents of ids that have none. Resolves with the number of refused rows. */
+  async write({ ids, documents, refused: unreadable }: Page): Promise<number> {
+    const { index } = this.#parts;
+    const { name, shape, load } = this.#copy;
+    const misfits = await index.write(name, documents);
+    const refused = [...unreadable, ...misfits];
+    // One bad row can make a view fail for every id, and a copy of another shape can refuse every row: neither must empty it.
+    const remaining = new Set([...documents, ...unreadable].map(({ id }) => id));
+    if (shape === this.#plan.shape) for (const { id } of misfits) remaining.delete(id);
+    const gone = ids.filter((id) => !remaining.has(id));
+    if (!load) await index.remove(name, gone);
+    this.#report(new Set(ids), refused);
+    return refused.length;
+  }
+
+  async #read(ids: readonly string[]): Promise<Page> {
+    const rows = await this.#parts.source.rows(this.#plan.documents, ids);
+    const bytes = rows.documents.reduce((sum, { json }) => sum + json.length, 0);
+    if (bytes > 0) {
+      const fitting = Math.ceil((page.bytes * rows.documents.length) / bytes);
+      this.#size = Math.min(fitting, page.rows, 2 * this.#size);
+    }
+    return { ids, ...rows };
+  }
+
+  #report(read: ReadonlySet<string>, refused: readonly Refused[]): void {
+    const copy = this.#copy;
+    for (const { id, reason } of refused) this.#parts.tell(`${copy.name} refuses ${JSON.stringify(id)}: ${reason}`);
+    const short = refused.map(({ id, reason }) => ({ id: id.slice(0, 1000), reason: reason.slice(0, 200) }));
+    const all = [...copy.refused.filter(({ id }) => !read.has(id)), ...short];
+    copy.refused = all.slice(0, keptRefusals);
+    if (all.length > keptRefusals) copy.hasMoreRefused = true;
+  }
+}

@@ -1,0 +1,139 @@
+import * as z from "zod";
+import { appendCommand } from "./commands.ts";
+import { captures, type DebeziumSettings } from "./debezium.ts";
+import { count } from "./fields.ts";
+import { passwordVersion } from "./passwords.ts";
+import { resources } from "./resources.ts";
+
+/** As PostgreSQL stores it: `productId` is the column that SQL calls `"productId"`. */
+const name = "[A-Za-z_][A-Za-z0-9_]{0,62}";
+const table = `(?!pg_)${name}\\.${name}`;
+const linkForm = new RegExp(`^(?:(${name})|(?:(${name}) *= *)?(${table})\\.(${name}))$`);
+
+const relation = z
+  .string()
+  .regex(new RegExp(`^${table}$`), "is not SCHEMA.NAME, without quotes")
+  .meta({ placeholder: "SCHEMA.NAME" });
+
+/** How a changed row of a table leads to documents. */
+export interface Link {
+  readonly table: string;
+  /** The column of the changed row. @default the one that `via` refers to */
+  readonly column?: string;
+  /** Rows that have its value in this column count as changed too. @default its value is the id of a document */
+  readonly via?: { readonly table: string; readonly column: string };
+}
+
+/** The lines of `changes`, without those of a wrong form. */
+export const linksOf = (changes: Readonly<Record<string, string | readonly string[]>>): Link[] =>
+  Object.entries(changes).flatMap(([table, lines]) =>
+    [lines].flat().flatMap((line) => {
+      const [matched, id, own, other, referring] = linkForm.exec(line) ?? [];
+      const column = id ?? own;
+      const via = other && referring ? { table: other, column: referring } : undefined;
+      return matched ? [{ table, ...(column && { column }), ...(via && { via }) }] : [];
+    }),
+  );
+
+const lines = z.union([z.string(), z.array(z.string())]).superRefine((given, context) => {
+  if (given.length > 0 && [given].flat().every((line) => linkForm.test(line))) return;
+  const message = "is not COLUMN, SCHEMA.TABLE.COLUMN or COLUMN = SCHEMA.TABLE.COLUMN, or a list of these";
+  context.addIssue({ code: "custom", message, params: { suggestion: "COLUMN" } });
+});
+
+const types = ["string", "int32", "int64", "float", "bool", "geopoint", "object"] as const;
+
+const field = z.strictObject({
+  name: z.string().min(1),
+  type: z.enum([...types, ...types.map((type) => `${type}[]` as const), "string*", "auto"]),
+  optional: z.boolean().optional(),
+  facet: z.boolean().optional(),
+  index: z.boolean().optional(),
+  sort: z.boolean().optional(),
+  infix: z.boolean().optional(),
+  stem: z.boolean().optional(),
+  range_index: z.boolean().optional(),
+  locale: z.string().min(1).optional(),
+  num_dim: count(1, 65_536).optional(),
+});
+
+const characters = z.array(z.string().regex(/^[!-~]$/, "is not one ASCII character"));
+
+const collection = z.strictObject({
+  documents: relation,
+  fields: z.array(field).min(1),
+  changes: z.record(relation, lines).default({}),
+  default_sorting_field: z.string().min(1).optional(),
+  token_separators: characters.optional(),
+  symbols_to_index: characters.optional(),
+});
+
+const alias = z
+  .string()
+  .regex(/^(?!(.*_)?nx_)[A-Za-z][\w-]{0,63}$/, "is not a name of letters, digits, `_` and `-`, or has the word `nx_`");
+
+export const search = z.strictObject({
+  collections: z
+    .record(alias, collection)
+    .describe(
+      "Collections by the alias that applications search: `{documents, fields, changes}`, see [search.md](search.md). Without one, nothing of this section is deployed",
+    )
+    .default({}),
+  comparisonHour: count(0, 23).describe("Hour, in UTC, at which collections are compared with their views").default(2),
+  resources: resources("each of the two workers", { cpu: "50m", memory: "128Mi" }, { cpu: "1", memory: "512Mi" }),
+  passwordVersion: z
+    .strictObject({
+      search_user: passwordVersion("search_user"),
+      "nx.search-worker": passwordVersion("nx.search-worker"),
+    })
+    .prefault({}),
+});
+
+export type SearchSettings = z.output<typeof search>;
+export type CollectionSettings = z.output<typeof collection>;
+
+/** Whether the stack has search workers. */
+export const usesSearch = (settings: { readonly search: Pick<SearchSettings, "collections"> }): boolean =>
+  Object.keys(settings.search.collections).length > 0;
+
+/** Connections of the workers to the primary: for reading rows, and one for each pod and each command beside them. */
+export const searchConnections = { reading: 3, all: 7 } as const;
+
+/** The tables whose rows lead to documents in the end. */
+function leadingTables(links: readonly Link[], known: readonly string[]): readonly string[] {
+  const more = links.filter(({ table, via }) => !known.includes(table) && (!via || known.includes(via.table)));
+  return more.length === 0 ? known : leadingTables(links, [...known, ...more.map(({ table }) => table)]);
+}
+
+/** What can be told without the database. The workers check the rest: the views may come with a later migration. */
+export function searchFitsCapture(
+  { search, debezium }: { readonly search: SearchSettings; readonly debezium: DebeziumSettings },
+  context: z.RefinementCtx,
+): void {
+  for (const [name, { documents, changes }] of Object.entries(search.collections)) {
+    const at = ["search", "collections", name];
+    const links = linksOf(changes);
+    const tables = links.length === 0 ? [documents] : Object.keys(changes);
+    const uncaptured = tables.filter((table) => !captures(debezium.capture, table));
+    if (uncaptured.length > 0) {
+      // `debezium.capture` has no capital letters: such a table is captured with its schema.
+      const entries = new Set(uncaptured.map((table) => table.replace(/\..*[A-Z].*/, "")));
+      const view = links.length === 0 ? " (a view needs `changes` instead)" : "";
+      context.addIssue({
+        code: "custom",
+        path: at,
+        message: `needs the changes of ${uncaptured.join(", ")}, which debezium.capture does not have${view}`,
+        params: { fix: `Capture them with ${appendCommand("debezium.capture", 0, [...debezium.capture, ...entries])}` },
+      });
+    }
+    const leading = leadingTables(links, [documents]);
+    for (const other of new Set(links.flatMap(({ via }) => (via && !leading.includes(via.table) ? via.table : [])))) {
+      context.addIssue({
+        code: "custom",
+        path: [...at, "changes", other],
+        message: "must lead to a column with the document's id: another line leads to this table",
+        params: { suggestion: "COLUMN" },
+      });
+    }
+  }
+}

@@ -1,0 +1,149 @@
+import { succeed } from "./support/command.ts";
+import { debezium, loseSlot } from "./support/cdc.ts";
+import { eventually } from "./support/eventually.ts";
+import { isReady, kubectl, type Named, readyPod } from "./support/kubernetes.ts";
+import { launch, tryLaunch } from "./support/launcher.ts";
+import { commandsOf } from "./support/page.ts";
+import { primary, sql as sqlAt } from "./support/postgresql.ts";
+import { containerProcess, killTree } from "./support/processes.ts";
+import {
+  activeWorker,
+  declareShop,
+  isEqual,
+  keepOn,
+  logOf,
+  patience,
+  removeShop,
+  runExample,
+  target,
+  typesense,
+} from "./support/search.ts";
+import { session } from "./support/session.ts";
+import { planned } from "./support/stack.ts";
+
+const sql = (statements: string) => sqlAt(primary, statements);
+const node = { namespace: "nx-search", name: "nx-typesense-0" };
+const broker = { namespace: "nx-broker", name: "nx-kafka-1" };
+
+const kill = async (pod: Named, container: string) => killTree((await containerProcess(pod, container)).pid);
+
+beforeAll(declareShop, 900_000);
+afterAll(async () => {
+  await removeShop(sql);
+  for (const line of commandsOf("docs/search.md", "Remove it", { "--context NAME": "--state e2e" })) {
+    await succeed("sh", ["-c", line], { cwd: session().checkout });
+  }
+  expect(await sql("create table sale.later (); drop table sale.later; select to_regrole('search_user') is null")).toBe(
+    "t",
+  );
+}, 900_000);
+
+test("a declared collection waits for its migration, and a second preview shows no change", async () => {
+  await eventually(async () => {
+    expect(await tryLaunch(["search"])).toMatchObject({
+      code: 1,
+      stdout: expect.stringMatching(
+        /^search +failing +products: not built yet\n +the database has no table or view sale.product_documents/,
+      ) as string,
+    });
+  }, patience);
+  expect(await planned()).toEqual([]);
+});
+
+test("the example of docs/search.md prints what the page says, and `npm run status` has the collection", async () => {
+  const { printed, expected } = await runExample();
+  expect(printed).toEqual(expected);
+  await isEqual();
+  const { stdout } = await tryLaunch(["status"]);
+  expect(stdout).toMatch(/^search +ready +products: 1 documents, \d+\.\d s behind, heartbeat \d+ s ago$/m);
+  expect(stdout).not.toMatch(/^object +differs/m);
+});
+
+test("while a broker, the capture, the primary, Typesense and the worker are killed, only Typesense's absence fails searches", async () => {
+  const collection = await target();
+  const [changes, searches] = [keepOn("change"), keepOn("search")];
+  await changes.goesOn();
+  await kill(broker, "kafka");
+  await changes.goesOn();
+  await kill({ namespace: "nx-search", name: (await debezium()).metadata.name }, "debezium");
+  await changes.goesOn();
+  await kill(primary, "postgresql");
+  await changes.goesOn();
+  await eventually(async () => isReady(await debezium()), patience);
+  await changes.goesOn();
+
+  const away = Date.now();
+  await kill(node, "typesense");
+  await eventually(() => searches.lines.some(({ failed }) => failed), patience);
+  await searches.goesOn();
+  const back = Date.now();
+  await kill(await activeWorker(sql), "worker");
+  await changes.goesOn();
+  await Promise.all([changes.stop(), readyPod(broker)]);
+  expect(await isEqual()).toBeGreaterThan(50);
+  await searches.stop();
+  expect(
+    searches.lines.filter(({ error, failed = 0 }) => error !== undefined && (failed < away || failed > back)),
+  ).toEqual([]);
+  // Events alone have kept it right.
+  expect(await target()).toBe(collection);
+}, 1_200_000);
+
+test("the other worker takes over from one that hangs, and that one stops when it wakes up", async () => {
+  const first = await activeWorker(sql);
+  const { pid } = await containerProcess(first, "worker");
+  const changes = keepOn("change");
+  await changes.goesOn();
+  process.kill(pid, "SIGSTOP");
+  try {
+    await eventually(async () => (await activeWorker(sql)).name !== first.name);
+    await changes.goesOn();
+  } finally {
+    process.kill(pid, "SIGCONT");
+  }
+  await changes.stop();
+  await isEqual();
+  expect(
+    (await logOf(first))
+      .trimEnd()
+      .split("\n")
+      .findLast((line) => /^(stopped|this worker)/.test(line)),
+  ).toMatch(/^stopped: /);
+});
+
+test("a rebuild and going back fail no search, and keep synonyms", async () => {
+  const former = await target();
+  await typesense("PUT", "/collections/products/synonyms/light", { synonyms: ["lamp", "light"] });
+  const [changes, searches] = [keepOn("change"), keepOn("search")];
+  await changes.goesOn();
+  expect(await launch(["search", "rebuild", "products"])).toMatch(/^ready +products: /m);
+  expect(await target()).not.toBe(former);
+  expect(await typesense("GET", "/collections/products/synonyms/light")).toMatchObject({ synonyms: ["lamp", "light"] });
+  await changes.goesOn();
+  await launch(["search", "back", "products"]);
+  expect(await target()).toBe(former);
+  await Promise.all([changes.stop(), searches.stop()]);
+  await isEqual();
+  expect(searches.lines.filter(({ found }) => !found)).toEqual([]);
+  expect(await tryLaunch(["search", "rebuild", "product"])).toMatchObject({
+    code: 2,
+    stdout: 'No collection "product" is declared. Declared: products\n',
+  });
+});
+
+test("a truncate, and rows deleted while the slot was lost, leave no old document", async () => {
+  await sql("truncate sale.product_tags");
+  await isEqual();
+  await loseSlot("delete from sale.products where id % 2 = 0");
+  await isEqual();
+  await eventually(async () => (await sql("select count(*) from debezium.snapshot_request")) === "0", patience);
+  await sql("delete from debezium.lost_slot");
+}, 900_000);
+
+test("a Typesense that has lost its volume is filled again", async () => {
+  const { metadata } = await readyPod(node);
+  await kubectl(["exec", "--namespace", node.namespace, node.name, "--", "sh", "-c", "rm -r /data/*"]);
+  await kubectl(["delete", "pod", "--namespace", node.namespace, node.name, "--grace-period=0", "--force"]);
+  await readyPod(node, metadata.uid);
+  expect(await isEqual()).toBeGreaterThan(20);
+});

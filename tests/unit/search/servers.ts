@@ -1,0 +1,97 @@
+/** PostgreSQL as the layer prepares it for search, and Typesense, on this machine. */
+import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import pg from "pg";
+import { search } from "../../../components/settings/search.ts";
+import { declarationsOf, readable } from "../../../components/search/pods.ts";
+import type { Config, Declaration } from "../../../components/search/worker/config.ts";
+import { Pair, scripts, type CommandResult } from "../scripts/server.ts";
+
+const database = "nx_seller_core";
+const application = "nx_seller_operator";
+
+export const login = { username: "search_user", password: "search_user-first" };
+
+/** A collection as the settings would declare it. */
+export const declare = (
+  documents: string,
+  changes: object = {},
+  fields: readonly object[] = [{ name: "id", type: "string" }],
+) => declarationsOf(search.parse({ collections: { products: { documents, changes, fields } } }))[0] as Declaration;
+
+export class SearchDatabase {
+  readonly pair: Pair;
+  readonly config: Pick<Config, "postgresql" | "kafka">;
+  readonly #clients: pg.Client[] = [];
+
+  constructor(port: number) {
+    this.pair = new Pair(port);
+    this.config = {
+      postgresql: { host: "127.0.0.1", port, database, logName: "first", connections: 3 },
+      kafka: { brokers: [], mechanism: "", topicPrefix: "shop" },
+    };
+  }
+
+  async start(): Promise<void> {
+    const { primary } = this.pair;
+    const settings = {
+      wal_level: "logical",
+      listen_addresses: "127.0.0.1",
+      hba_file: path.join(scripts, "pg_hba.conf"),
+    };
+    // A pipe that this process does not empty while it runs a command would stop the server.
+    const options = Object.entries({ ...settings, logging_collector: "on", log_filename: "server.log" }).flatMap(
+      ([name, value]) => ["-c", `${name}=${value}`],
+    );
+    primary.environment["APP_DATABASE"] = database;
+    for (const role of ["cdc", "search"]) {
+      const folder = path.join(primary.environment["CREDENTIALS"] ?? "", role);
+      mkdirSync(folder);
+      writeFileSync(path.join(folder, "username"), `${role}_user`);
+      writeFileSync(path.join(folder, "password"), `${role}_user-first`);
+    }
+    succeeded(primary.script("init-primary.sh", ...options));
+    primary.start("start-primary.sh", ...options);
+    await primary.until(() => primary.sql("select 1") === "1");
+    const captured = ["CAPTURED_SCHEMAS=public sale", "CAPTURED=public sale", "PUBLICATION=nx_cdc", "SLOT=nx_debezium"];
+    this.#job("debezium/capture", ...captured, `APP_USER=${application}`);
+  }
+
+  /** Runs the init Job of search. */
+  prepare(...declarations: readonly Declaration[]): void {
+    this.#job("search/database", `READABLE=${JSON.stringify(readable(declarations))}`, "CONNECTIONS=7");
+  }
+
+  /** A session of the application, or of another role. */
+  async connect(user = application): Promise<pg.Client> {
+    const client = new pg.Client({ ...this.config.postgresql, user, password: `${user}-first` });
+    this.#clients.push(client);
+    await client.connect();
+    return client;
+  }
+
+  async remove(): Promise<void> {
+    await Promise.all(this.#clients.map((client) => client.end()));
+    await this.pair.primary.stop();
+    await this.pair.remove();
+  }
+
+  #job(folder: string, ...environment: readonly string[]): void {
+    const copy = path.join(scripts, path.basename(folder));
+    cpSync(path.resolve(import.meta.dirname, "../../../components", folder), copy, { recursive: true });
+    succeeded(
+      this.pair.primary.run(
+        "env",
+        "PGHOST=127.0.0.1",
+        `PGDATABASE=${database}`,
+        ...environment,
+        "sh",
+        path.join(copy, "init.sh"),
+      ),
+    );
+  }
+}
+
+function succeeded({ code, output }: CommandResult): void {
+  if (code !== 0) throw new Error(output);
+}

@@ -1,0 +1,58 @@
+import { workerCommand, workers } from "../../../components/search/pods.ts";
+import { searchWorkers } from "../../../components/search/endpoint.ts";
+import { commands } from "../../../components/search/worker/report.ts";
+import type { Kubectl } from "../cluster/kubectl.ts";
+import { run } from "../programs.ts";
+import { commandsFor, type Target } from "../pulumi/target.ts";
+import { passThrough } from "../terminal/pass-through.ts";
+import { UsageError } from "../terminal/usage-error.ts";
+import { kubectlFor } from "./connect.ts";
+
+const workload = ["--namespace", searchWorkers.namespace, `deployment/${workers}`];
+const inWorker = (...args: readonly string[]) => [
+  "exec",
+  "--quiet",
+  ...workload,
+  "--container",
+  "worker",
+  "--",
+  ...workerCommand,
+  ...args,
+];
+
+/** `npm run search`: exit code 0 if all collections are well, or if what was asked for is done. */
+export async function searchCommand(target: Target, args: readonly string[]): Promise<number> {
+  const [command = "status", ...names] = args;
+  const isRequest = commands.some((each) => each === command) && names.length === 1 && /^\w/.test(names[0] ?? "");
+  if (!isRequest && (command !== "status" || names.length > 0)) {
+    throw new UsageError(
+      `Use status, or one of ${commands.join(", ")} with the name of a collection.\nSee: npm run search -- --help`,
+    );
+  }
+  const kubectl = await kubectlFor(target);
+  const { program, cluster, env } = kubectl;
+  const found = await run({
+    argv: [program, ...cluster, "get", ...workload, "--ignore-not-found", "--output=name"],
+    env,
+  });
+  if (found.code !== 0) throw new Error(found.stderr.trim());
+  if (found.stdout.trim() === "") throw new Error("This data layer has no search.collections. See docs/search.md");
+  if (isRequest) return passThrough(program, [...cluster, ...inWorker(...args)], env);
+  const { lines, isWell } = await searchStatus(target, kubectl);
+  for (const line of lines) console.log(line);
+  return isWell ? 0 : 1;
+}
+
+/** A line for each collection, and its problems below it. */
+export async function searchStatus(target: Target, { program, cluster, env }: Kubectl) {
+  const { code, stdout, stderr } = await run({
+    argv: [program, ...cluster, ...inWorker("status")],
+    env,
+    timeoutMs: 30_000,
+  });
+  const answer = stdout.trimEnd() || `failing    no worker answers: ${stderr.trim().split("\n")[0]}`;
+  const lines = answer
+    .split("\n")
+    .map((line) => (line.startsWith(" ") ? `         ${line.trim()}` : `search   ${line}`));
+  return { lines: lines.map((line) => commandsFor(target, line)), isWell: code === 0 };
+}

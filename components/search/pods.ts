@@ -22,7 +22,7 @@ const [program, config, credentials, sockets, scripts] = [
 ];
 
 /** Runs the program in a worker's pod. */
-export const workerCommand = ["node", `${program}/start.cjs`] as const;
+export const workerCommand = ["node", `${program}/start.mjs`] as const;
 
 export const declarationsOf = ({ collections }: Pick<SearchSettings, "collections">): Declaration[] =>
   Object.entries(collections).map(([name, { documents, changes, ...schema }]) => ({

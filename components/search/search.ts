@@ -58,7 +58,7 @@ export class Search extends pulumi.ComponentResource {
     );
 
     const { compressed, digest } = workerProgram();
-    const start = readFiles(import.meta.dirname, ["start.cjs"]);
+    const start = readFiles(import.meta.dirname, ["start.mjs"]);
     const binaryData = { [programFile]: compressed.toString("base64") };
     const program = new k8s.core.v1.ConfigMap(
       programFiles,

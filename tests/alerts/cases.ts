@@ -3,5 +3,12 @@ import { commonCases } from "./cases/common.ts";
 import { kafkaCases } from "./cases/kafka.ts";
 import { postgresqlCases } from "./cases/postgresql.ts";
 import { redisCases } from "./cases/redis.ts";
+import { searchCases } from "./cases/search.ts";
 
-export const cases: readonly Case[] = [...postgresqlCases, ...redisCases, ...kafkaCases, ...commonCases];
+export const cases: readonly Case[] = [
+  ...postgresqlCases,
+  ...redisCases,
+  ...kafkaCases,
+  ...searchCases,
+  ...commonCases,
+];

@@ -16,6 +16,14 @@ const stacks = {
       },
     },
   },
+  search: {
+    from: "staging",
+    settings: {
+      search: {
+        collections: { products: { documents: "sale.products", fields: [{ name: "title", type: "string" }] } },
+      },
+    },
+  },
   /** Topics have a `min.insync.replicas` of their own. */
   topics: {
     from: "staging",

@@ -18,7 +18,7 @@ const ask = async <Answer>(...args: readonly string[]) =>
 async function grow(from: number, to: number): Promise<void> {
   const word = (n: string) => `substr(md5((${n})::text), 1, 7)`;
   for (let first = from; first <= to; first += 100_000) {
-    await sql(`begin; create schema aside; alter table sale.products set schema aside; alter table sale.product_tags set schema aside;
+    await sql(`begin; create schema aside authorization nx_seller_operator; alter table sale.products set schema aside; alter table sale.product_tags set schema aside;
       with added as (
         insert into aside.products (id, title, price, category_id)
         select n, concat_ws(' ', ${word("n % 9973")}, ${word("n % 997")}, ${word("n % 97")}), n % 5000 / 10.0,

@@ -1,7 +1,7 @@
 import { succeed } from "./support/command.ts";
 import { debezium, loseSlot } from "./support/cdc.ts";
 import { eventually } from "./support/eventually.ts";
-import { isReady, kubectl, type Named, readyPod } from "./support/kubernetes.ts";
+import { follow, isReady, kubectl, type Named, readyPod } from "./support/kubernetes.ts";
 import { launch, tryLaunch } from "./support/launcher.ts";
 import { commandsOf } from "./support/page.ts";
 import { primary, sql as sqlAt } from "./support/postgresql.ts";
@@ -57,6 +57,9 @@ test("the example of docs/search.md prints what the page says, and `npm run stat
   const { stdout } = await tryLaunch(["status"]);
   expect(stdout).toMatch(/^search +ready +products: 1 documents, \d+\.\d s behind, heartbeat \d+ s ago$/m);
   expect(stdout).not.toMatch(/^object +differs/m);
+  const [ask = "", logs = ""] = commandsOf("docs/on-call.md", "Search is behind");
+  expect(await follow(ask)).toMatch(/^ready +products: 1 documents/);
+  expect(await follow(logs)).toContain("products is now products_nx_");
 });
 
 test("while a broker, the capture, the primary, Typesense and the worker are killed, only Typesense's absence fails searches", async () => {

@@ -23,3 +23,8 @@ export function stackSettings(stack: string): Values {
 
 /** The same as values by setting, such as `postgresql.storage`. */
 export const givenSettings = (stack: string): ReadonlyMap<string, unknown> => new Map(flat(stackSettings(stack)));
+
+/** The section `search` of a stack that has search workers. */
+export const someSearch = {
+  collections: { brands: { documents: "sale.brands", fields: [{ name: "title", type: "string" }] } },
+};

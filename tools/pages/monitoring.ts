@@ -2,11 +2,12 @@ import { alertsOf, anchor } from "../../components/monitoring/alerts/rules.ts";
 import type { Alert } from "../../components/monitoring/alerts/alert.ts";
 import { alertNames } from "../../components/settings/alert-names.ts";
 import { settingsSchema } from "../../components/settings/schema.ts";
+import { someSearch } from "./given-settings.ts";
 import { code, table } from "./markdown.ts";
 
 /** Stacks that together have every alert. */
 const stacks = [
-  settingsSchema.parse({ cluster: { context: "any" } }),
+  settingsSchema.parse({ cluster: { context: "any" }, search: someSearch }),
   settingsSchema.parse({
     cluster: { context: "any" },
     objectStore: { bucket: "backups", credentials: { secret: "login" } },

@@ -2,7 +2,7 @@ import { namespaces, operatorsNamespace, type Namespace } from "../../components
 import { isOurs, type Flow, type Foreign, type Ours } from "../../components/network/flow.ts";
 import { flows } from "../../components/network/flows.ts";
 import { settingsSchema } from "../../components/settings/schema.ts";
-import { stackSettings } from "./given-settings.ts";
+import { someSearch, stackSettings } from "./given-settings.ts";
 import { introduction } from "./introduction.ts";
 import { code, table } from "./markdown.ts";
 
@@ -109,6 +109,11 @@ const onMonitoring: Choice = {
     "Strimzi are in the table of the stack `production`.",
 };
 
+const onSearch: Choice = {
+  setting: "search.collections",
+  introduction: "These lines come on top. With `monitoring.namespace`, Prometheus also reads port 9464 of the workers.",
+};
+
 /** The flows with a setting, which replace others. */
 function withSetting({ setting, introduction }: Choice, own: readonly Flow[], others: readonly Flow[]): string {
   const line = (flow: Flow) => JSON.stringify(flow);
@@ -140,6 +145,7 @@ export function networkPage(): string {
     withSetting(onCloudNativePg, own, postgresql),
     withSetting(onStrimzi, own, kafka),
     withSetting(onAuthenticatedPorts, own, authenticated),
+    withSetting(onSearch, own, flowsWith({ typesense, search: someSearch })),
     withSetting(onMonitoring, own, monitored),
     "## Stack `production`",
     "All that its settings open, in one table.",

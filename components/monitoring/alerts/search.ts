@@ -4,7 +4,7 @@ import { search as signals } from "../signals.ts";
 import type { Alert } from "./alert.ts";
 
 const command =
-  "kubectl --namespace nx-search exec deployment/nx-search-worker --container worker -- node /program/start.cjs status";
+  "kubectl --namespace nx-search exec deployment/nx-search-worker --container worker -- node /program/start.mjs status";
 const section = "Search is behind";
 
 const alerts: readonly Alert[] = [

@@ -1,7 +1,7 @@
 /** The requests to Typesense. They go to the leader, which has every write that it has confirmed. */
 import { Agent } from "node:http";
 import { createInterface } from "node:readline";
-import { Client, Errors, type CollectionCreateSchema } from "typesense";
+import { Client, Errors } from "typesense";
 import { stateCollection, type Config, type Declaration } from "./config.ts";
 import { explain, Uncertain, within } from "./errors.ts";
 import type { Document, Index, Refused } from "./parts.ts";
@@ -102,9 +102,7 @@ export class TypesenseIndex implements Index {
 
   async create(name: string, schema: Declaration["schema"]): Promise<void> {
     const nested = schema.fields.some((field) => field.type.startsWith("object") || /\w\.\w/.test(field.name));
-    await ask(
-      this.#client.collections().create({ name, ...schema, enable_nested_fields: nested } as CollectionCreateSchema),
-    );
+    await ask(this.#client.collections().create({ name, ...schema, enable_nested_fields: nested }));
   }
 
   async drop(collection: string): Promise<void> {

@@ -10,14 +10,19 @@ import {
   withoutSeries,
 } from "../support/prometheus.ts";
 import { backUp } from "../support/production/backup-jobs.ts";
+import { sql } from "../support/production/cluster.ts";
+import { declareShop, removeShop, runExample } from "../support/search.ts";
 import { settings } from "../support/settings.ts";
 
 beforeAll(async () => {
   // A CronJob has the metric of its last success only after one.
   await backUp({ namespace: "nx-broker", name: "nx-redis-backup" }, "monitored", "Complete");
+  await declareShop();
+  await runExample();
   await startMonitoring();
 }, buildMinutes * 60_000);
 afterAll(async () => {
+  await removeShop(sql);
   await removeMonitoring();
 });
 

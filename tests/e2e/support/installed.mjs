@@ -10,7 +10,12 @@ await pulumi.runtime.setMocks({
 const registered = (_request, done) => done(null, {});
 Object.assign(pulumi.runtime.getMonitor(), { registerResourceHook: registered, registerErrorHook: registered });
 
-const settings = readSettings("bana-data-layer", { "bana-data-layer:cluster": '{"context":"none"}' });
+const settings = readSettings("bana-data-layer", {
+  "bana-data-layer:cluster": '{"context":"none"}',
+  // The package has the workers' program, and nothing to build it with.
+  "bana-data-layer:search":
+    '{"collections":{"brands":{"documents":"sale.brands","fields":[{"name":"title","type":"string"}]}}}',
+});
 await prepareDataLayer(settings).catch(({ message }) => console.log(message));
 
 const found = { hasLayer: false, existing: () => Promise.resolve([]) };

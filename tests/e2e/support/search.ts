@@ -1,7 +1,7 @@
 /** The shop of docs/search.md on the tests' cluster. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { parse, parseDocument } from "yaml";
+import { parse, parseDocument, type Document } from "yaml";
 import { ApplicationPod } from "./application-pod.ts";
 import { examplesIn } from "./clients-page.ts";
 import { eventually } from "./eventually.ts";
@@ -12,6 +12,7 @@ import { pulumi } from "./stack.ts";
 
 const page = readFileSync(join(import.meta.dirname, "../../../docs/search.md"), "utf8");
 const section = "bana-data-layer:search";
+const pooler = ["config", "bana-data-layer:pgbouncer"];
 const pod = new ApplicationPod("shop", "search.mjs");
 const namespace = "nx-search";
 
@@ -20,12 +21,20 @@ export const patience = { timeout: 300 };
 /** Runs SQL as superuser at the primary. */
 export type Sql = (statements: string) => Promise<string>;
 
+function changeConfiguration(change: (config: Document) => void): void {
+  const config = parseDocument(readFileSync(session().configFile, "utf8"));
+  change(config);
+  writeFileSync(session().configFile, String(config));
+}
+
 /** Deploys the stack with the page's settings, and starts the shop's pod. */
 export async function declareShop(): Promise<void> {
   const settings = parse(/^```yaml\n(.*?)^```/ms.exec(page)?.[1] ?? "") as Record<string, unknown>;
-  const config = parseDocument(readFileSync(session().configFile, "utf8"));
-  config.setIn(["config", section], settings[section]);
-  writeFileSync(session().configFile, String(config));
+  changeConfiguration((config) => {
+    config.setIn(["config", section], settings[section]);
+    // Two poolers leave no room for the workers' connections.
+    if (config.getIn([...pooler, "replicas"]) === 2) config.setIn([...pooler, "defaultPoolSize"], 16);
+  });
   await Promise.all([pulumi("up", "--yes", "--skip-preview"), pod.start()]);
 }
 
@@ -42,7 +51,10 @@ export async function runExample(): Promise<{ printed: unknown; expected: unknow
 
 /** Deploys the stack without search, and removes the shop. */
 export async function removeShop(sql: Sql): Promise<void> {
-  await pulumi("config", "rm", section);
+  changeConfiguration((config) => {
+    config.deleteIn(["config", section]);
+    config.deleteIn([...pooler, "defaultPoolSize"]);
+  });
   await pulumi("up", "--yes", "--skip-preview");
   await sql("drop table if exists sale.product_tags, sale.products, public.categories, public.shop_migrations cascade");
   await typesense("DELETE", "/aliases/products");

@@ -1,6 +1,8 @@
 import { expect, test } from "@jest/globals";
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { searchWorkers } from "../../../components/search/endpoint.ts";
+import { workers } from "../../../components/search/pods.ts";
 
 const project = path.resolve(import.meta.dirname, "../../..");
 
@@ -9,6 +11,8 @@ test("the commands in docs/on-call.md name Services, Deployments and scripts of 
   const planned = ["staging", "production"]
     .map((stack) => path.join(project, "tests/golden", stack))
     .flatMap((folder) => readdirSync(folder).map((file) => readFileSync(path.join(folder, file), "utf8")))
+    // Neither has search: tests/e2e/search.test.ts runs its commands.
+    .concat(`Deployment ${searchWorkers.namespace}/${workers}`)
     .join("\n");
   const kinds: Readonly<Record<string, string>> = { service: "Service", deployment: "Deployment" };
   const objects = [...page.matchAll(/--namespace (\S+) (service|deployment)\/([a-z-]+)/g)].map(

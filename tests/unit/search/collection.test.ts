@@ -71,6 +71,20 @@ test("a refused document is named, leaves no former one, holds up nothing, and c
   expect([model.differences(), (await report()).problems]).toEqual([[], []]);
 });
 
+test("a view that fails for every row empties nothing, by events, a comparison or a rebuild", async () => {
+  const rows = model.database.rows;
+  model.database.rows = (_, ids) =>
+    Promise.resolve({ documents: [], refused: ids.map((id) => ({ id, reason: "division by zero" })) });
+  model.change(rename("s.products", 1, "changed"), { table: "s.tags" });
+  await model.settle();
+  expect(model.told).toContainEqual(expect.stringContaining("was compared"));
+  expect(model.index.searched?.size).toBe(3000);
+  model.database.rows = rows;
+  await begin("rebuild");
+  await model.settle();
+  expect([model.differences(), (await report()).problems]).toEqual([[], []]);
+});
+
 test("the nightly comparison repairs what no event has told: changed, missing and surplus documents", async () => {
   model.database.commit([
     rename("s.products", 1, "silent"),

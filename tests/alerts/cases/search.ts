@@ -1,0 +1,27 @@
+import { always, type Case } from "../case.ts";
+
+const of = (metric: string, worker = "a") =>
+  `bana_search_${metric}{namespace="nx-search", collection="products", instance="${worker}"}`;
+
+export const searchCases: readonly Case[] = [
+  {
+    alert: "BanaSearchBehind",
+    stack: "search",
+    when: "the workers fall behind",
+    series: { [of("behind_seconds")]: [0, 300], [of("heartbeat_age_seconds")]: always(5) },
+  },
+  {
+    alert: "BanaSearchBehind",
+    stack: "search",
+    when: "nothing waits in Kafka because Debezium is silent",
+    series: { [of("behind_seconds")]: always(0), [of("heartbeat_age_seconds")]: [5, 300] },
+  },
+  {
+    alert: "BanaSearchBehind",
+    stack: "search",
+    when: "only the worker that waits has lost the database",
+    fires: false,
+    series: { [of("behind_seconds")]: always(0), [of("behind_seconds", "b")]: [0, 300] },
+  },
+  { alert: "BanaSearchIncomplete", stack: "search", when: "a row is refused", series: { [of("problems")]: [0, 1] } },
+];

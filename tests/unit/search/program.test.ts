@@ -1,0 +1,143 @@
+import { describe, expect, test } from "@jest/globals";
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { InvalidSettings, readSettings } from "../../../components/settings/index.ts";
+import { podsIn, shortcomings } from "../golden/invariants.ts";
+import { planOf } from "../golden/plan.ts";
+
+const fields = [{ name: "title", type: "string" }];
+const changes = { "sale.products": "id", "public.categories": "sale.products.category_id" };
+const products = { documents: "sale.documents", fields, changes };
+
+function problemsOf(collections: object, others: Readonly<Record<string, object>> = {}): readonly string[] {
+  const sections = Object.entries({ cluster: { context: "any" }, search: { collections }, ...others });
+  try {
+    readSettings(
+      "layer",
+      Object.fromEntries(sections.map(([name, value]) => [`layer:${name}`, JSON.stringify(value)])),
+    );
+    return [];
+  } catch (error) {
+    if (error instanceof InvalidSettings) return error.problems;
+    throw error;
+  }
+}
+
+describe("a preview", () => {
+  test("accepts every form of a line, and a table without any", () => {
+    const more = {
+      "sale.Prices": "variantId=sale.products.id",
+      "public.brands": ["sale.products.maker", "code = sale.products.seller"],
+    };
+    expect(
+      problemsOf({
+        products: { ...products, changes: { ...changes, ...more } },
+        brands: { documents: "sale.brands", fields },
+      }),
+    ).toEqual([]);
+  });
+
+  test("refuses a table that is not captured, with a command that keeps the others", () => {
+    expect(problemsOf({ products }, { debezium: { capture: ["sale"] } })).toEqual([
+      "layer:search.collections.products needs the changes of public.categories, which debezium.capture does not have. Capture them with " +
+        "`pulumi config set-all --path --plaintext 'layer:debezium.capture[0]=sale' --plaintext 'layer:debezium.capture[1]=public.categories'`",
+    ]);
+  });
+
+  test.each([
+    [{ documents: "products" }, /documents: "products" is not SCHEMA.NAME/],
+    [{ documents: "pg_catalog.pg_authid" }, /is not SCHEMA.NAME/],
+    [{ documents: "reports.view", changes: {} }, /a view needs `changes` instead/],
+    [{ fields: [] }, /fields: \[\] is empty/],
+    [{ fields: [{ name: "a", type: "text" }] }, /"text" is not one of string, /],
+    [{ fields: [{ name: "a", type: "string", facets: true }] }, /unknown setting \(did you mean facet\?\)/],
+    [{ changes: { "sale.products": "products.id" } }, /"products.id" is not COLUMN, SCHEMA.TABLE.COLUMN or /],
+    [{ changes: { "sale.products": "" } }, /"" is not COLUMN/],
+    [
+      { changes: { "public.categories": "sale.products.category_id" } },
+      /changes\["sale.products"\] must lead to a column with the document's id/,
+    ],
+  ])("refuses %j", (wrong, problem) => {
+    expect(problemsOf({ products: { ...products, ...wrong } })).toEqual([expect.stringMatching(problem)]);
+  });
+
+  test("refuses names that could be taken for the workers' own collections", () => {
+    const taken = ["nx_search_state", "products_nx_1", "a.*"].map((name) => problemsOf({ [name]: products }).length);
+    expect(taken).toEqual([1, 1, 1]);
+  });
+
+  test("counts the workers' connections against max_connections", () => {
+    const needed = (collections: object) =>
+      Number(/is below (\d+)/.exec(problemsOf(collections, { postgresql: { maxConnections: 20 } }).join())?.[1]);
+    expect(needed({ products }) - needed({})).toBe(7);
+  });
+});
+
+describe("stack production with a collection", () => {
+  const plan = () =>
+    planOf("production", { postgresql: { maxConnections: 107 }, search: { collections: { products } } });
+  const inputsOf = async <Inputs>(kind: string, name: string) =>
+    (await plan()).resources.find((each) => each.type.endsWith(`:${kind}`) && each.name === name)?.inputs as Inputs;
+  type Files = Record<"data" | "binaryData", Record<string, string>>;
+
+  test("has restricted pods, of which only the sidecar has Typesense's admin key", async () => {
+    const pods = podsIn((await plan()).resources.filter(({ component }) => component === "nx-search"));
+    expect(pods.map(({ pod }) => shortcomings(pod))).toEqual([[], []]);
+    const { containers, initContainers } = (
+      await inputsOf<{ spec: { template: { spec: Record<string, unknown> } } }>("Deployment", "nx-search-worker")
+    ).spec.template.spec;
+    expect([containers, initContainers].map((each) => JSON.stringify(each).includes("typesense"))).toEqual([
+      false,
+      true,
+    ]);
+  });
+
+  test("lets the workers' Kafka user only read, and starts them when their tables are captured", async () => {
+    const { spec } = await inputsOf<{ spec: { authorization: { acls: { operations: string[] }[] } } }>(
+      "KafkaUser",
+      "nx.search-worker",
+    );
+    expect([...new Set(spec.authorization.acls.flatMap(({ operations }) => operations))]).toEqual(["Describe", "Read"]);
+    expect((await plan()).waits.get("kubernetes:batch/v1:Job nx-postgresql-search-init")).toContain("nx-debezium-init");
+    expect((await inputsOf<Files>("ConfigMap", "nx-debezium")).data["connector.json"]).toContain(
+      '"poll.interval.ms": "50"',
+    );
+  });
+
+  test("has a program that fits into a ConfigMap, and runs from there without node_modules", async () => {
+    const [program, config] = [
+      await inputsOf<Files>("ConfigMap", "nx-search-worker-program"),
+      await inputsOf<Files>("ConfigMap", "nx-search-worker"),
+    ];
+    expect(JSON.stringify(program).length).toBeLessThan(2 ** 20 * 0.75);
+    const folder = mkdtempSync(path.join(tmpdir(), "search-program-"));
+    mkdirSync(path.join(folder, "postgresql"));
+    // A port of this machine on which nothing listens.
+    const local = {
+      ...(JSON.parse(config.data["config.json"] ?? "") as object),
+      postgresql: { host: "127.0.0.1", port: 25999 },
+    };
+    const texts = {
+      ...program.data,
+      "config.json": JSON.stringify(local),
+      "postgresql/username": "a",
+      "postgresql/password": "b",
+    };
+    for (const [name, text] of Object.entries(texts)) writeFileSync(path.join(folder, name), text);
+    for (const [name, text] of Object.entries(program.binaryData))
+      writeFileSync(path.join(folder, name), text, "base64");
+    const { status, stdout, stderr } = spawnSync(process.execPath, ["start.mjs", "status"], {
+      cwd: folder,
+      env: { CONFIG: "config.json", CREDENTIALS: "." },
+      encoding: "utf8",
+    });
+    rmSync(folder, { recursive: true });
+    expect({ status, stdout, stderr }).toEqual({
+      status: 1,
+      stdout: "failing    connect ECONNREFUSED 127.0.0.1:25999\n",
+      stderr: "",
+    });
+  });
+});

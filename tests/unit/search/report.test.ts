@@ -1,0 +1,73 @@
+import { describe, expect, test } from "@jest/globals";
+import { changeOf } from "../../../components/search/worker/events.ts";
+import { metricsOf, statusOf, type Posted } from "../../../components/search/worker/report.ts";
+
+describe("a report", () => {
+  const now = 1e12;
+  const live = { name: "products_nx_1", documents: 120_000, followedAt: now - 1500, lag: 400, heartbeatAt: now - 3000 };
+  const posted: Posted = {
+    collection: "products",
+    report: { live, problems: [] },
+    reportedAt: now - 500,
+    failure: null,
+  };
+
+  test("says the same to people and to Prometheus", () => {
+    expect(statusOf(posted, now)).toMatchObject({
+      line: "products: 120,000 documents, 0.4 s behind, heartbeat 3 s ago",
+      isWell: true,
+    });
+    expect(
+      metricsOf([posted], now)
+        .split("\n")
+        .filter((line) => line.startsWith("bana")),
+    ).toEqual([
+      'bana_search_documents{collection="products"} 120000',
+      'bana_search_behind_seconds{collection="products"} 0.4',
+      'bana_search_heartbeat_age_seconds{collection="products"} 3',
+      'bana_search_problems{collection="products"} 0',
+    ]);
+  });
+
+  test("without a heartbeat is not well, although no event waits", () => {
+    const silent = { ...posted, report: { live: { ...live, lag: 0, heartbeatAt: now - 90_000 }, problems: [] } };
+    expect(statusOf(silent, now)).toMatchObject({
+      line: expect.stringMatching(/0.0 s behind, heartbeat 90 s ago$/),
+      isWell: false,
+    });
+  });
+
+  test("that nobody renews falls behind, and names the failure", () => {
+    const { behind, problems } = statusOf({ ...posted, failure: "Typesense: no node leads" }, now + 100_000);
+    expect(behind).toBeGreaterThan(90);
+    expect(problems).toEqual([
+      expect.stringMatching(/^no worker follows it: Typesense: no node leads\. See: kubectl logs /),
+    ]);
+  });
+});
+
+describe("an event", () => {
+  const table = "sale.tags";
+  const read = (json: string) => changeOf(json, table, [{ table, column: "product" }]);
+  const event = (op: string, rows: string) => `{"op":"${op}",${rows},"source":{"ts_ms":5,"txId":7}}`;
+
+  test("gives the former and the present key with every digit, and nothing else of the row", () => {
+    const rows =
+      '"before":{"product":9007199254740993,"text":"a"},"after":{"product":2,"text":"__debezium_unavailable_value"}';
+    const values = ["9007199254740993", "2"].map((value) => ({ column: "product", value }));
+    expect(read(event("u", rows))).toEqual({ table, at: 5, transaction: 7, isTruncate: false, values });
+    expect(read(event("c", '"before":null,"after":{"product":null}'))?.values).toEqual([]);
+  });
+
+  test("of a snapshot waits for no transaction, and a truncate has no key", () => {
+    expect(read(event("r", '"after":{"product":"a"}'))).toMatchObject({
+      transaction: undefined,
+      values: [{ value: "a" }],
+    });
+    expect(read(event("t", '"before":null'))).toMatchObject({ isTruncate: true, values: [] });
+  });
+
+  test.each(["null", "", "hello", "5", '{"op":"c"}'])("is not the message %j", (json) => {
+    expect(read(json)).toBeUndefined();
+  });
+});

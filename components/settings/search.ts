@@ -126,7 +126,7 @@ export function searchFitsCapture(
         params: { fix: `Capture them with ${appendCommand("debezium.capture", 0, [...debezium.capture, ...entries])}` },
       });
     }
-    const leading = leadingTables(links, [documents]);
+    const leading = leadingTables(links, []);
     for (const other of new Set(links.flatMap(({ via }) => (via && !leading.includes(via.table) ? via.table : [])))) {
       context.addIssue({
         code: "custom",

@@ -55,10 +55,10 @@ test("the example of docs/search.md prints what the page says, and `npm run stat
   expect(printed).toEqual(expected);
   await isEqual();
   const { stdout } = await tryLaunch(["status"]);
-  expect(stdout).toMatch(/^search +ready +products: 1 documents, \d+\.\d s behind, heartbeat \d+ s ago$/m);
+  expect(stdout).toMatch(/^search +ready +products: 1 document, \d+\.\d s behind, heartbeat \d+ s ago$/m);
   expect(stdout).not.toMatch(/^object +differs/m);
   const [ask = "", logs = ""] = commandsOf("docs/on-call.md", "Search is behind");
-  expect(await follow(ask)).toMatch(/^ready +products: 1 documents/);
+  expect(await follow(ask)).toMatch(/^ready +products: 1 document/);
   expect(await follow(logs)).toContain("products is now products_nx_");
 });
 

@@ -1,6 +1,7 @@
 /** An alias: decides when a copy is built, compared, switched to and given up. All of its writes happen one after the other. */
 import type { Declaration } from "./config.ts";
 import { Copies } from "./copies.ts";
+import { explain, Uncertain } from "./errors.ts";
 import { Follower, startingPoint, type Progress } from "./follower.ts";
 import { lackOfMemory, memoryFor } from "./memory.ts";
 import type { Parts } from "./parts.ts";
@@ -21,6 +22,12 @@ export interface CollectionArgs {
   readonly loading: Set<string>;
 }
 
+/** The words of an error after which the worker can go on. */
+function reasonOf(error: unknown): string {
+  if (error instanceof Uncertain) throw error;
+  return explain(error);
+}
+
 /** Use it until a method throws. Another one then continues from the stored state. */
 export class Collection {
   readonly #parts: Parts;
@@ -31,6 +38,8 @@ export class Collection {
   #lookedAt = 0;
   /** Why nothing is built of a shape for some time. */
   #blocked: { readonly reason: string; readonly shape: string; readonly until: number } | undefined;
+  /** Why nothing is compared for some time. */
+  #postponed: { readonly reason: string; readonly until: number } | undefined;
 
   private constructor(parts: Parts, args: CollectionArgs, copies: Copies) {
     this.#parts = parts;
@@ -50,15 +59,18 @@ export class Collection {
     const { state } = this.#copies;
     const { plan } = this.#inspection;
     if (!plan) return "idle";
-    const reason = this.#reasonToBuild();
-    if (reason !== undefined && this.#args.loading.size === 0) await this.#build(plan, reason);
+    const live = state.live && this.#follower(plan, state.live);
+    // Only an error of following stops the following.
     const progress = [
-      state.live && (await this.#follower(plan, state.live).step()),
-      state.next && (await this.#advance(plan, state.next)),
+      await live?.step(),
+      await this.#advance(plan).catch((error: unknown) => this.#block(plan, reasonOf(error), minute / 2)),
     ];
     if (!state.next?.load) this.#args.loading.delete(this.#args.declared.name);
-    if (state.live && this.#isComparisonDue() && !state.live.covered) {
-      await this.#follower(plan, state.live).compare();
+    if (live && live.copy === state.live && !live.copy.covered && this.#isComparisonDue()) {
+      await live.compare().catch((error: unknown) => {
+        this.#postponed = { reason: reasonOf(error), until: Date.now() + 5 * minute };
+        live.distrust();
+      });
       return "busy";
     }
     return progress.find((each) => each === "busy") ?? progress.find((each) => each === "waiting") ?? "idle";
@@ -77,13 +89,14 @@ export class Collection {
       if (live) live.outdated = "somebody asked for it";
     } else if (command === "compare") {
       if (!live) return "it has not been built yet";
+      this.#postponed = undefined;
       this.#follower(plan, live).distrust();
     } else {
       if (!former) return "there is no former collection: it is kept for an hour, and until the next build";
       // Its events may be gone, or call for a rebuild: a comparison makes up for them.
       const start = { ...(await startingPoint(this.#parts, plan)), log: plan.log };
       this.#switchTo({ ...former.copy, ...start, outdated: undefined, storage: undefined });
-      state.rejected = plan.shape;
+      state.rejected = former.copy.shape === plan.shape ? undefined : plan.shape;
     }
     await this.#look();
     return undefined;
@@ -97,12 +110,13 @@ export class Collection {
       counts,
       reasonToBuild: this.#reasonToBuild(),
       isComparing: this.#isComparisonDue(),
-      isRejected: state.rejected !== undefined && state.live?.shape !== state.rejected,
+      isRejected: state.rejected !== undefined,
       problems: [
         ...this.#inspection.problems,
         ...(this.#blocked ? [`it is not built: ${this.#blocked.reason}`] : []),
+        ...(this.#postponed ? [`it is not compared: ${this.#postponed.reason}`] : []),
         ...(counts.has(name)
-          ? [`Typesense has a collection of this name, which hides the alias. Delete it when it is no longer needed`]
+          ? ["Typesense has a collection of this name, which hides the alias. Delete it when it is no longer needed"]
           : []),
       ],
     });
@@ -123,12 +137,13 @@ export class Collection {
     if (problems.length > 0 || state.next?.shape !== plan?.shape) state.next = undefined;
     // It may miss changes meanwhile.
     if (problems.length > 0 && state.live) state.live.storage = undefined;
-    if (plan && state.rejected !== plan.shape) state.rejected = undefined;
+    if (!state.live || (plan && state.rejected !== plan.shape)) state.rejected = undefined;
     for (const copy of [state.live, state.next]) {
       if (!plan || !copy || copy.log === plan.log) continue;
       Object.assign(copy, { log: plan.log, outdated: "the replication slot, the servers or the topics are new" });
     }
     if (this.#blocked?.shape !== plan?.shape || Date.now() > (this.#blocked?.until ?? 0)) this.#blocked = undefined;
+    if (Date.now() > (this.#postponed?.until ?? 0)) this.#postponed = undefined;
     if (plan && state.next?.load) {
       this.#args.loading.add(this.#args.declared.name);
       this.#block(plan, await lackOfMemory(this.#parts, 0), hour);
@@ -165,7 +180,8 @@ export class Collection {
   #isComparisonDue(): boolean {
     const { live, next } = this.#copies.state;
     const { plan, problems } = this.#inspection;
-    if (!plan || problems.length > 0 || !live || next || this.#reasonToBuild() !== undefined) return false;
+    if (!plan || problems.length > 0 || !live || next || this.#postponed) return false;
+    if (this.#reasonToBuild() !== undefined) return false;
     const lastNight = Date.now() - ((Date.now() - this.#args.comparisonHour * hour) % (24 * hour));
     return live.outdated !== undefined || live.storage !== plan.storage || live.comparedAt < lastNight;
   }
@@ -190,9 +206,13 @@ export class Collection {
     await this.#reconcile();
   }
 
-  async #advance(plan: Plan, next: Copy): Promise<Progress> {
+  /** Begins a build, or takes its next step. */
+  async #advance(plan: Plan): Promise<Progress> {
     const { index } = this.#parts;
-    const { live } = this.#copies.state;
+    const reason = this.#reasonToBuild();
+    if (reason !== undefined && this.#args.loading.size === 0) await this.#build(plan, reason);
+    const { live, next } = this.#copies.state;
+    if (!next) return "idle";
     const { load } = next;
     const progress = await this.#follower(plan, next).step();
     // A mistake in a declaration or a migration must not empty the search.

@@ -1,5 +1,6 @@
 /** The stored state of an alias, and the collections and the alias in Typesense that it describes. */
 import { copyPattern, copyPrefix } from "./config.ts";
+import { Uncertain } from "./errors.ts";
 import type { Parts } from "./parts.ts";
 import type { State } from "./state.ts";
 
@@ -55,7 +56,7 @@ export class Copies {
     const { index } = this.#parts;
     // Later positions must not be written over the documents of a backup.
     if ((await index.state(this.#alias)) !== this.#stored) {
-      throw new Error("Typesense has another state than this worker has left: it continues from there");
+      throw new Uncertain("Typesense has another state than this worker has left: it continues from there");
     }
     const state = JSON.stringify(this.state);
     if (state !== this.#stored) await index.save(this.#alias, state);

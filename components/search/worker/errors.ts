@@ -6,7 +6,7 @@ export function explain(error: unknown): string {
   return (error.message.includes(cause) ? error.message : `${error.message} ${cause}`).replace(/\s+/g, " ").trim();
 }
 
-/** Nobody knows whether a write has happened, or will: the worker must stop, and the next one begins with a new key. */
+/** Nobody knows what Typesense has, or whether a write is still on its way: the worker must stop, and the next one begins with a new key. */
 export class Uncertain extends Error {}
 
 /** Fails if there is no result in time. The work itself goes on. */

@@ -84,8 +84,7 @@ function missingLines(documents: string, links: readonly Link[], description: De
 
 /** The lines that can be followed, and what keeps a collection from hearing of every change. */
 export function checkLinks(documents: Relation, declared: readonly Link[], description: Description) {
-  const isImplied = isTable(documents) && !declared.some(({ table, via }) => table === documents.name && !via);
-  const links = isImplied ? [{ table: documents.name, column: "id" }, ...declared] : declared;
+  const links = isTable(documents) && declared.length === 0 ? [{ table: documents.name, column: "id" }] : declared;
   const resolved = links.map((link) => resolve(link, description));
   const ways = resolved.filter((each) => typeof each !== "string");
   const problems = [

@@ -93,7 +93,7 @@ export function statusOf({ collection, report, reportedAt, failure }: Posted, no
     ...problems,
   ];
   const figures = live
-    ? `${number(live.documents)} documents, ${behind?.toFixed(1)} s behind, ` +
+    ? `${number(live.documents)} document${live.documents === 1 ? "" : "s"}, ${behind?.toFixed(1)} s behind, ` +
       (heartbeat === undefined ? "no heartbeat yet" : `heartbeat ${heartbeat.toFixed(0)} s ago`)
     : "not built yet";
   const isLate = (behind ?? 0) > patience.behind || (heartbeat ?? Infinity) > patience.heartbeat;

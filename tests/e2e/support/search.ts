@@ -79,7 +79,7 @@ export async function isEqual(): Promise<number> {
     const { rows, ids } = await ask<{ rows: number; ids: string[] }>("differences");
     expect(ids).toEqual([]);
     expect(await launch(["search"])).toMatch(
-      new RegExp(`products: ${rows.toLocaleString("en-US")} documents, .* s ago\n`),
+      new RegExp(`products: ${rows.toLocaleString("en-US")} documents?, .* s ago\n`),
     );
     return rows;
   }, patience);

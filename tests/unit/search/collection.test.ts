@@ -101,6 +101,15 @@ test("the nightly comparison repairs what no event has told: changed, missing an
   ]);
 });
 
+test("a comparison that fails is reported, and the collection follows meanwhile", async () => {
+  model.index.stored = () => Promise.reject(new Error("no answer"));
+  model.pass(23 * hour);
+  await model.step();
+  model.change(rename("s.products", 1, "changed"));
+  await model.step();
+  expect([model.differences(), (await report()).problems]).toEqual([[], ["it is not compared: no answer"]]);
+});
+
 describe("a build", () => {
   test("leaves the alias with a collection that follows, until all nodes have the new one", async () => {
     const [former] = names();
@@ -156,6 +165,15 @@ describe("a build", () => {
     await model.settle();
     expect([names(), model.index.searched?.size]).toEqual([before, 3000]);
     expect((await report()).problems[0]).toBe('it is not built: 3000 of 3000 rows are refused, such as "1": it is bad');
+  });
+
+  test("whose fields Typesense refuses is reported, and the collection follows meanwhile", async () => {
+    model.index.create = () => Promise.reject(new Error("no such sorting field"));
+    changeView("2");
+    model.change(rename("s.products", 1, "changed"));
+    await model.settle();
+    expect(model.index.searched?.get("1")).toContain("changed");
+    expect((await report()).problems).toEqual(["it is not built: no such sorting field"]);
   });
 
   test("that does not fit is refused, and a comparison makes up for the truncate", async () => {

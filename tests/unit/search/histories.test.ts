@@ -47,7 +47,8 @@ function history(model: Model, seed: number) {
   const disasters = [
     () => unsent.push(...database.commit([{ table: pick(tables) }, write()])),
     () => (database.commit([write(), write()]), database.show(), (unsent.length = 0), renew("log")),
-    () => log.expire(),
+    // Events expire after hours, when no commit waits for a replica any longer.
+    () => (database.show(), log.expire()),
     () =>
       (saved = {
         tables: database.tables,
@@ -56,7 +57,11 @@ function history(model: Model, seed: number) {
       }),
     () => (goBack(), renew("log")),
     () => (goBack(), renew("storage")),
-    () => (index.content = structuredClone(saved.typesense)),
+    () => {
+      // A worker notices it by the state, which it writes every few seconds, or by its broken connections.
+      if (index.content.state === saved.typesense.state) model.kill();
+      index.content = structuredClone(saved.typesense);
+    },
     () => (index.content = { collections: new Map() }),
     () => index.content.collections.delete(index.content.alias ?? ""),
     () => renew("shape"),

@@ -70,7 +70,7 @@ export class ModelIndex implements Index {
 
   #of(name: string): Map<string, string> {
     const found = this.content.collections.get(name);
-    if (!found) throw new Failure(`there is no collection ${name}`);
+    if (!found) throw new Missing(`there is no collection ${name}`);
     return found;
   }
 
@@ -104,3 +104,6 @@ export class ModelIndex implements Index {
 
 /** What a store does to the worker, unlike a fault of the worker or of the test. */
 export class Failure extends Error {}
+
+/** Typesense's answer 404, after which a worker goes on. */
+export class Missing extends Error {}

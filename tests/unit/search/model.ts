@@ -1,8 +1,9 @@
 /** A collection between the stores in memory, with a clock of its own. */
 import { Collection } from "../../../components/search/worker/collection.ts";
+import { Uncertain } from "../../../components/search/worker/errors.ts";
 import type { Change, Parts } from "../../../components/search/worker/parts.ts";
 import { declared, ModelDatabase, type Write } from "./model-database.ts";
-import { Failure, ModelIndex, ModelLog } from "./model-stores.ts";
+import { Failure, Missing, ModelIndex, ModelLog } from "./model-stores.ts";
 
 export class Model {
   readonly database = new ModelDatabase();
@@ -30,10 +31,14 @@ export class Model {
       if (store === this.index && name === "ids") return method;
       return async (...args: unknown[]) => {
         this.pass(1);
-        this.meanwhile();
-        const result = await method(...args);
-        this.meanwhile();
-        return result;
+        try {
+          this.meanwhile();
+          const result = await method(...args);
+          this.meanwhile();
+          return result;
+        } catch (error) {
+          throw error instanceof Failure && store === this.index ? new Uncertain(error.message) : error;
+        }
       };
     };
     return new Proxy(store, { get });
@@ -72,7 +77,7 @@ export class Model {
     try {
       return await work(await this.collection());
     } catch (error) {
-      if (!(error instanceof Failure || String(error).includes("Typesense has another state"))) throw error;
+      if (![Failure, Missing, Uncertain].some((kind) => error instanceof kind)) throw error;
       this.kill();
       return undefined;
     }
@@ -87,10 +92,12 @@ export class Model {
     this.meanwhile = () => undefined;
     this.database.show();
     this.send();
+    // What has failed is tried again by then.
+    this.pass(5 * 60_000);
     for (let [steps, quiet] = [0, 0]; quiet < 3; steps++) {
       if (steps > 2000) throw new Error(`the worker does not come to rest: ${this.told.slice(-5).join("; ")}`);
       const before = JSON.stringify(this.#positions());
-      this.pass(5000);
+      this.pass(quiet === 0 ? 5000 : 20_000);
       const isIdle = (await this.step()) === "idle" && (await this.collection()).report().activity === undefined;
       quiet = isIdle && before === JSON.stringify(this.#positions()) ? quiet + 1 : 0;
     }

@@ -124,17 +124,19 @@ describe("the catalog", () => {
     const fields = Object.entries({ titel: "string", made: "int64", title: "string[]", category_id: "float" }).map(
       ([name, type]) => ({ name, type }),
     );
-    expect(await problemsOf(declare("sale.products", { "sale.Tags": "productid", "sale.tags": "id" }, fields))).toEqual(
-      [
-        "sale.Tags has no column productid",
-        "sale.tags under `changes` is no table of the database",
-        "the field titel is no column of sale.products, which has id, title, secret, made, category_id",
-        expect.stringMatching(
-          /^the field made is int64, .* timestamp with time zone. Use a view with extract\(epoch from made\)::bigint$/,
-        ),
-        expect.stringMatching(/^the field title is string\[\], and the column of sale.products is text/),
-      ],
-    );
+    expect(
+      await problemsOf(
+        declare("sale.products", { "sale.products": "id", "sale.Tags": "productid", "sale.tags": "id" }, fields),
+      ),
+    ).toEqual([
+      "sale.Tags has no column productid",
+      "sale.tags under `changes` is no table of the database",
+      "the field titel is no column of sale.products, which has id, title, secret, made, category_id",
+      expect.stringMatching(
+        /^the field made is int64, .* timestamp with time zone. Use a view with extract\(epoch from made\)::bigint$/,
+      ),
+      expect.stringMatching(/^the field title is string\[\], and the column of sale.products is text/),
+    ]);
   });
 
   test("tells a changed view, rewritten tables and a new slot apart, and is not held up by a migration's locks", async () => {

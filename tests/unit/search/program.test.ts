@@ -97,7 +97,7 @@ describe("stack production with a collection", () => {
   test("lets the workers' Kafka user only read, and starts them when their tables are captured", async () => {
     const { spec } = await inputsOf<{ spec: { authorization: { acls: { operations: string[] }[] } } }>(
       "KafkaUser",
-      "nx.search-worker",
+      "KafkaUser-nx.search-worker",
     );
     expect([...new Set(spec.authorization.acls.flatMap(({ operations }) => operations))]).toEqual(["Describe", "Read"]);
     expect((await plan()).waits.get("kubernetes:batch/v1:Job nx-postgresql-search-init")).toContain("nx-debezium-init");

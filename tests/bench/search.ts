@@ -6,7 +6,7 @@ import { primary, sql as sqlAt } from "../e2e/support/postgresql.ts";
 import { containerProcess } from "../e2e/support/processes.ts";
 import { activeWorker, declareShop, removeShop, runExample } from "../e2e/support/search.ts";
 import { configure } from "../e2e/support/stack.ts";
-import { median, noneOf, throughput, type Measurement } from "./measure.ts";
+import { median, noneOf, throughput, timesAsLong, type Measurement } from "./measure.ts";
 
 const sizes = { small: 10_000, large: 1_000_000, category: 100_000 };
 const sql = (statements: string) => sqlAt(primary, statements);
@@ -30,6 +30,12 @@ async function grow(from: number, to: number): Promise<void> {
   await sql("vacuum analyze sale.products, sale.product_tags, public.categories");
 }
 
+async function secondsOf(command: "rebuild" | "compare"): Promise<number> {
+  const start = performance.now();
+  await launch(["search", command, "products"], { timeout: 1800 });
+  return (performance.now() - start) / 1000;
+}
+
 /** Seconds of the whole command, and the most memory of the worker meanwhile, in MiB. */
 async function rebuild(): Promise<{ readonly seconds: number; readonly memory: number }> {
   const { pid } = await containerProcess(await activeWorker(sql), "worker");
@@ -37,9 +43,8 @@ async function rebuild(): Promise<{ readonly seconds: number; readonly memory: n
   const sample = setInterval(() => {
     memory = Math.max(memory, Number(/^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024);
   }, 100);
-  const start = performance.now();
-  await launch(["search", "rebuild", "products"], { timeout: 1800 }).finally(() => clearInterval(sample));
-  return { seconds: (performance.now() - start) / 1000, memory };
+  const seconds = await secondsOf("rebuild").finally(() => clearInterval(sample));
+  return { seconds, memory };
 }
 
 function latency(name: string, { delays, rate }: { delays: number[]; rate: number }): Measurement {
@@ -55,6 +60,7 @@ export async function search(): Promise<Measurement[]> {
   try {
     await runExample();
     await sql("insert into public.categories select n, 'category ' || n from generate_series(2, 200) n");
+    await sql("update sale.products set category_id = 2");
     await grow(2, sizes.small);
     const small = await rebuild();
     // Until the JVMs have compiled their code.
@@ -71,6 +77,7 @@ export async function search(): Promise<Measurement[]> {
       { timeout: 600 },
     );
     const large = await rebuild();
+    const compared = await secondsOf("compare");
     const plain = await ask<{ seconds: number; documents: number }>("import");
 
     await sql("update public.categories set name = 'renamed' where id = 1");
@@ -94,6 +101,7 @@ export async function search(): Promise<Measurement[]> {
         limit: `1.5 x ${small.memory.toFixed(0)} MiB`,
         ratio: large.memory / small.memory / 1.5,
       },
+      timesAsLong("search: comparison vs. rebuild", compared, 3, large.seconds),
       noneOf("search: rows without a document", sizes.large - plain.documents, sizes.large),
     ];
   } finally {

@@ -15,8 +15,8 @@ export interface Lookup extends Question {
 
 /** Rows can refer to each other in a circle. */
 const maxHops = 10;
-/** In one round. */
-const most = { questions: 100, values: 500 };
+/** In one round, for which other changes wait. */
+const most = { questions: 100, values: 200 };
 
 const keyOf = ({ table, column, value, yields }: Question) => JSON.stringify([table, column, value, yields]);
 

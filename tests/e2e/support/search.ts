@@ -31,9 +31,11 @@ function changeConfiguration(change: (config: Document) => void): void {
 export async function declareShop(): Promise<void> {
   const settings = parse(/^```yaml\n(.*?)^```/ms.exec(page)?.[1] ?? "") as Record<string, unknown>;
   changeConfiguration((config) => {
-    config.setIn(["config", section], settings[section]);
-    // Two poolers leave no room for the workers' connections.
-    if (config.getIn([...pooler, "replicas"]) === 2) config.setIn([...pooler, "defaultPoolSize"], 16);
+    config.setIn(["config", section], config.createNode(settings[section]));
+    if (config.getIn([...pooler, "replicas"]) !== 2) return;
+    // Production has no connection to spare, and with a recovered cluster it requests nearly all of two CPUs.
+    config.setIn([...pooler, "defaultPoolSize"], 16);
+    config.setIn(["config", section, "resources", "requests", "cpu"], "1m");
   });
   await Promise.all([pulumi("up", "--yes", "--skip-preview"), pod.start()]);
 }

@@ -42,7 +42,7 @@ describe("a category with many products", () => {
   });
 
   test("reaches its last product even if it changes all the time", async () => {
-    for (let step = 0; step < 10; step++) {
+    for (let step = 0; step < 20; step++) {
       model.change(rename("s.categories", 1, `name ${step}`));
       await model.step();
     }

@@ -1,7 +1,7 @@
 import { succeed } from "./support/command.ts";
 import { debezium, loseSlot } from "./support/cdc.ts";
 import { eventually } from "./support/eventually.ts";
-import { follow, isReady, kubectl, type Named, readyPod } from "./support/kubernetes.ts";
+import { follow, isReady, kubectl, list, type Named, type Pod, readyPod } from "./support/kubernetes.ts";
 import { launch, tryLaunch } from "./support/launcher.ts";
 import { commandsOf } from "./support/page.ts";
 import { primary, sql as sqlAt } from "./support/postgresql.ts";
@@ -9,6 +9,7 @@ import { containerProcess, killTree } from "./support/processes.ts";
 import {
   activeWorker,
   declareShop,
+  expire,
   isEqual,
   keepOn,
   logOf,
@@ -19,7 +20,7 @@ import {
   typesense,
 } from "./support/search.ts";
 import { session } from "./support/session.ts";
-import { planned } from "./support/stack.ts";
+import { configure, planned, pulumi } from "./support/stack.ts";
 
 const sql = (statements: string) => sqlAt(primary, statements);
 const node = { namespace: "nx-search", name: "nx-typesense-0" };
@@ -30,6 +31,7 @@ const kill = async (pod: Named, container: string) => killTree((await containerP
 beforeAll(declareShop, 900_000);
 afterAll(async () => {
   await removeShop(sql);
+  await sql("drop table if exists sale.brands");
   for (const line of commandsOf("docs/search.md", "Remove it", { "--context NAME": "--state e2e" })) {
     await succeed("sh", ["-c", line], { cwd: session().checkout });
   }
@@ -143,10 +145,51 @@ test("a truncate, and rows deleted while the slot was lost, leave no old documen
   await sql("delete from debezium.lost_slot");
 }, 900_000);
 
+test("events that have expired while no worker ran are made up for", async () => {
+  const pods = (await list<Pod>("pods", node.namespace)).filter(({ metadata }) =>
+    metadata.name.startsWith("nx-search-worker-"),
+  );
+  const workers = await Promise.all(
+    pods.map(({ metadata: { name } }) => containerProcess({ ...node, name }, "worker")),
+  );
+  const before = await target();
+  for (const { pid } of workers) process.kill(pid, "SIGSTOP");
+  try {
+    await expire("update sale.products set title = 'expired' where id = (select min(id) from sale.product_documents)");
+  } finally {
+    for (const { pid } of workers) process.kill(pid, "SIGKILL");
+  }
+  await isEqual();
+  expect(await target()).not.toBe(before);
+});
+
 test("a Typesense that has lost its volume is filled again", async () => {
   const { metadata } = await readyPod(node);
   await kubectl(["exec", "--namespace", node.namespace, node.name, "--", "sh", "-c", "rm -r /data/*"]);
   await kubectl(["delete", "pod", "--namespace", node.namespace, node.name, "--grace-period=0", "--force"]);
   await readyPod(node, metadata.uid);
   expect(await isEqual()).toBeGreaterThan(20);
+});
+
+test("an update adds a table as a second collection and rotates the passwords; its refused row is named, and holds up nothing", async () => {
+  const before = await target();
+  await sql(`set role nx_seller_operator; create table sale.brands (id uuid primary key default gen_random_uuid(), title text);
+             insert into sale.brands values ('00000000-0000-4000-8000-000000000001', null), (default, 'Lumi')`);
+  const brands = { documents: "sale.brands", "fields[0].name": "title", "fields[0].type": "string" };
+  for (const [key, value] of Object.entries(brands)) await configure(`search.collections.brands.${key}`, value);
+  for (const user of [".search_user", '["nx.search-worker"]']) await configure(`search.passwordVersion${user}`, "2");
+  await pulumi("up", "--yes", "--skip-preview");
+  await eventually(async () => {
+    const { code, stdout } = await tryLaunch(["search"]);
+    expect(stdout).toMatch(
+      /failing +brands: 1 document, .*\n +the row "0{8}-.*1" is refused: Field `title` .*\nsearch +ready +products: /,
+    );
+    expect(code).toBe(1);
+  }, patience);
+  await sql("update sale.brands set title = 'Oak' where title is null; update public.categories set name = 'last'");
+  await isEqual();
+  expect(await typesense("GET", "/collections/brands/documents/search?q=oak&query_by=title")).toMatchObject({
+    found: 1,
+  });
+  expect(await target()).toBe(before);
 });

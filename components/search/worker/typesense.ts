@@ -49,7 +49,12 @@ function addressed(ids: readonly string[]) {
   return { filters: groups.map((group) => `id:[${group.join(",")}]`), others: usable.filter((id) => !isPlain(id)) };
 }
 
-const documentOf = (json: string): Document => ({ id: (JSON.parse(json) as Document).id, json });
+/** An exported document as it was written: Typesense adds the paths into objects, and lists them under `.flat`. */
+function documentOf(json: string): Document {
+  const { ".flat": added = [], ...stored } = JSON.parse(json) as { id: string; ".flat"?: string[] };
+  const written = Object.entries(stored).filter(([name]) => !added.includes(name));
+  return { id: stored.id, json: JSON.stringify(Object.fromEntries(written)) };
+}
 
 /** Without an answer, that of a server which is not available. */
 const statusOf = (error: unknown) => (error instanceof Errors.TypesenseError ? error.httpStatus : undefined) ?? 503;

@@ -2,10 +2,12 @@
 //   change STOP    changes the three tables at random until the file STOP exists: {done}, {error}
 //   search STOP    searches the alias until then: {found}, {failed, error}
 //   differences    the ids in which collection and view differ, and the number of rows
+//   expire STATEMENT   runs it, and deletes all events of the products once its own has arrived
 //   request METHOD PATH [BODY]   asks Typesense
 import { existsSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
+import { Kafka, logLevel } from "kafkajs";
 import { Client } from "typesense";
 
 const env = (name) => process.env[`APP_ENV_TYPESENSE_${name}`];
@@ -93,10 +95,30 @@ async function differences() {
   print({ rows: rows.length, ids: ids.filter((id) => !isDeepStrictEqual(stored.get(id), expected.get(id))) });
 }
 
+async function expire(statement) {
+  const kafka = (name) => process.env[`APP_ENV_KAFKA_${name}`];
+  const sasl = {
+    mechanism: kafka("SASL_MECHANISM"),
+    username: kafka("SASL_USERNAME"),
+    password: kafka("SASL_PASSWORD"),
+  };
+  const admin = new Kafka({ brokers: kafka("BROKERS").split(","), sasl, logLevel: logLevel.NOTHING }).admin();
+  const topic = "nx_seller_core.sale.products";
+  const ends = async () =>
+    (await admin.fetchTopicOffsets(topic)).map(({ partition, high }) => ({ partition, offset: high }));
+  const sum = async () => (await ends()).reduce((total, { offset }) => total + Number(offset), 0);
+  await admin.connect();
+  const before = await sum();
+  await (await shop()).query(statement);
+  while ((await sum()) === before) await pause(100);
+  await admin.deleteTopicRecords({ topic, partitions: await ends() });
+  print({});
+}
+
 async function request(method, path, body) {
   print(await (await fetch(url + path, { method, body, headers: { "x-typesense-api-key": env("API_KEY") } })).json());
 }
 
 const [command, ...args] = process.argv.slice(2);
-await { change, search, differences, request }[command](...args);
+await { change, search, differences, expire, request }[command](...args);
 process.stdout.write("", () => process.exit(0));

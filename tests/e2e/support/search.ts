@@ -59,9 +59,9 @@ export async function removeShop(sql: Sql): Promise<void> {
   });
   await pulumi("up", "--yes", "--skip-preview");
   await sql("drop table if exists sale.product_tags, sale.products, public.categories, public.shop_migrations cascade");
-  await typesense("DELETE", "/aliases/products");
+  for (const alias of ["products", "brands"]) await typesense("DELETE", `/aliases/${alias}`);
   for (const { name } of await typesense<{ name: string }[]>("GET", "/collections")) {
-    if (/^(products_)?nx_/.test(name)) await typesense("DELETE", `/collections/${name}`);
+    if (/^(products_|brands_)?nx_/.test(name)) await typesense("DELETE", `/collections/${name}`);
   }
   await pod.remove();
 }
@@ -70,6 +70,9 @@ const ask = async <Answer>(...args: readonly string[]) => JSON.parse(await pod.r
 
 export const typesense = <Answer>(method: string, path: string, body?: object): Promise<Answer> =>
   ask("request", method, path, ...(body ? [JSON.stringify(body)] : []));
+
+/** Changes products, and deletes the event from Kafka. */
+export const expire = (statement: string): Promise<unknown> => ask("expire", statement);
 
 /** The collection that the alias points to. */
 export const target = async (): Promise<string> =>

@@ -84,6 +84,30 @@ test("refused documents are named, and a write replaces the whole document", asy
   expect(await index.stored(name(3), ["1", "2", "3"])).toEqual([document("1")]);
 });
 
+test("documents with objects, places and lists come back as they were written, so that a comparison leaves them alone", async () => {
+  const types = {
+    maker: "object",
+    "maker.name": "string",
+    sizes: "object[]",
+    place: "geopoint",
+    words: "string*",
+    price: "float",
+  } as const;
+  await index.create(name(6), { fields: Object.entries(types).map(([name, type]) => ({ name, type })) });
+  const given = {
+    maker: { name: "a" },
+    sizes: [{ cm: 1 }],
+    place: [10.77, 106.7],
+    words: "one",
+    price: 0.1,
+    other: { a: [1] },
+  };
+  expect(await index.write(name(6), [document("1", given)])).toEqual([]);
+  expect((await index.stored(name(6), ["1"])).map(({ json }) => JSON.parse(json) as unknown)).toEqual([
+    { id: "1", ...given },
+  ]);
+});
+
 test("synonyms and curations come along from the collection of the alias", async () => {
   await index.copyTuning("products", name(4));
   await admin.collections().create({ name: "own", fields: [{ name: "name", type: "string" }] });

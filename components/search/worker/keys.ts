@@ -13,12 +13,12 @@ import { clientOf, type Access } from "./typesense.ts";
 
 const description = "nx-search-worker";
 
-/** Typesense does not limit the rights on aliases to some of them. Its versions call a `PUT` either `upsert` or `create`. */
+/** Typesense does not limit the rights on aliases to some of them. */
 const actions = [
   ...["collections:create", "collections:delete", "collections:get", "collections:list"],
   ...["documents:import", "documents:delete", "documents:export", "documents:get"],
-  ...["aliases:get", "aliases:upsert", "aliases:create", "metrics.json:list"],
-  ...["synonyms", "overrides"].flatMap((kind) => [`${kind}:list`, `${kind}:upsert`, `${kind}:create`]),
+  ...["aliases:get", "aliases:upsert", "metrics.json:list"],
+  ...["synonyms:list", "synonyms:upsert", "overrides:list", "overrides:upsert"],
 ];
 
 async function findLeader(nodes: readonly string[], adminKey: string): Promise<string> {

@@ -4,7 +4,7 @@ import { launch } from "../support/launcher.ts";
 import { declareShop, isEqual, keepOn, patience, removeShop, runExample, target } from "../support/search.ts";
 import { silence } from "../support/silence.ts";
 import { backUp, restore } from "../support/production/backup-jobs.ts";
-import { isWhole, killContainer, primaryPod, sql } from "../support/production/cluster.ts";
+import { deleteByForce, isWhole, primaryPod, sql } from "../support/production/cluster.ts";
 
 const namespace = "nx-search";
 const nodes = [0, 1, 2].map((ordinal) => ({ namespace, name: `nx-typesense-${ordinal}` }));
@@ -38,7 +38,7 @@ test("search follows while the first broker is cut off without a word", async ()
 test("it follows a promoted replica and each new leader of Typesense, and a rebuild on three nodes fails no search", async () => {
   const [former, changes] = [await primaryPod(), keepOn("change")];
   await changes.goesOn();
-  await killContainer(former);
+  await deleteByForce(former);
   await eventually(async () => (await primaryPod()).name !== former.name, patience);
   for (const node of nodes) {
     await changes.goesOn();

@@ -46,7 +46,7 @@ describe("a category with many products", () => {
       model.change(rename("s.categories", 1, `name ${step}`));
       await model.step();
     }
-    expect(model.index.searched?.get("3000")).toMatch(/"name \d"/);
+    expect(model.index.searched?.get("3000")).toMatch(/"name \d+"/);
   });
 });
 

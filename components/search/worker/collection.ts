@@ -36,6 +36,7 @@ export class Collection {
   #inspection: Inspection = { problems: [] };
   #followers: Follower[] = [];
   #lookedAt = 0;
+  #failedBuilds = 0;
   /** Why nothing is built of a shape for some time. */
   #blocked: { readonly reason: string; readonly shape: string; readonly until: number } | undefined;
   /** Why nothing is compared for some time. */
@@ -63,7 +64,7 @@ export class Collection {
     // Only an error of following stops the following.
     const progress = [
       await live?.step(),
-      await this.#advance(plan).catch((error: unknown) => this.#block(plan, reasonOf(error), minute / 2)),
+      await this.#advance(plan).catch((error: unknown) => this.#block(plan, reasonOf(error), this.#nextPause())),
     ];
     if (!state.next?.load) this.#args.loading.delete(this.#args.declared.name);
     if (live && live.copy === state.live && !live.copy.covered && this.#isComparisonDue()) {
@@ -238,6 +239,12 @@ export class Collection {
     const { state } = this.#copies;
     state.former = state.live && { copy: state.live, until: Date.now() + hour };
     Object.assign(state, { live: copy, next: undefined });
+    this.#failedBuilds = 0;
+  }
+
+  /** Short at first: a topic that a migration's first rows create has no leader for a moment. */
+  #nextPause(): number {
+    return Math.min(1000 * 2 ** this.#failedBuilds++, minute / 2);
   }
 
   #block({ shape }: Plan, reason: string | undefined, time: number): void {

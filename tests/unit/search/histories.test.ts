@@ -58,8 +58,8 @@ function history(model: Model, seed: number) {
     () => (goBack(), renew("log")),
     () => (goBack(), renew("storage")),
     () => {
-      // A worker notices it by the state, which it writes every few seconds, or by its broken connections.
-      if (index.content.state === saved.typesense.state) model.kill();
+      // A worker notices it by the state, which it writes every few seconds. A younger backup cannot be restored unnoticed either.
+      if (index.lastKnown === saved.typesense.state) model.kill();
       index.content = structuredClone(saved.typesense);
     },
     () => (index.content = { collections: new Map() }),

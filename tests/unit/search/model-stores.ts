@@ -58,6 +58,8 @@ export interface Content {
 
 export class ModelIndex implements Index {
   content: Content = { collections: new Map() };
+  /** The state that the worker has last read or written. */
+  lastKnown: string | undefined;
   used = 0;
   isReplicated = true;
   /** Whether a document is refused. */
@@ -82,8 +84,8 @@ export class ModelIndex implements Index {
   copyTuning = () => Promise.resolve();
   isOnAllNodes = () => Promise.resolve(this.isReplicated);
   memory = () => Promise.resolve({ used: this.used, limit: 2 ** 30 });
-  state = () => Promise.resolve(this.content.state);
-  save = (_: string, state: string) => Promise.resolve(void (this.content.state = state));
+  state = () => Promise.resolve((this.lastKnown = this.content.state));
+  save = (_: string, state: string) => Promise.resolve(void (this.lastKnown = this.content.state = state));
 
   write: Index["write"] = (name, documents) => {
     for (const { id, json } of documents) if (!this.refuses(json)) this.#of(name).set(id, json);

@@ -3,7 +3,7 @@ import type { Declaration } from "./config.ts";
 import { Copies } from "./copies.ts";
 import { explain, Uncertain } from "./errors.ts";
 import { Follower, startingPoint, type Progress } from "./follower.ts";
-import { lackOfMemory, memoryFor } from "./memory.ts";
+import { lackOfMemory, memoryPerRow } from "./memory.ts";
 import type { Parts } from "./parts.ts";
 import type { Inspection, Plan } from "./plan.ts";
 import { reportOf, type Command, type Report } from "./report.ts";
@@ -13,6 +13,8 @@ const minute = 60_000;
 const hour = 60 * minute;
 /** Between two looks at the catalog, and two writes of the state. */
 const lookEvery = 5000;
+/** Pauses after builds that fail, before it counts: a topic that first rows create has no leader for a moment. */
+const retries = [1000, 2000, 4000, 8000];
 
 export interface CollectionArgs {
   readonly declared: Declaration;
@@ -37,6 +39,7 @@ export class Collection {
   #followers: Follower[] = [];
   #lookedAt = 0;
   #failedBuilds = 0;
+  #retryAt = 0;
   /** Why nothing is built of a shape for some time. */
   #blocked: { readonly reason: string; readonly shape: string; readonly until: number } | undefined;
   /** Why nothing is compared for some time. */
@@ -64,7 +67,7 @@ export class Collection {
     // Only an error of following stops the following.
     const progress = [
       await live?.step(),
-      await this.#advance(plan).catch((error: unknown) => this.#block(plan, reasonOf(error), this.#nextPause())),
+      await this.#advance(plan).catch((error: unknown) => this.#fail(plan, reasonOf(error))),
     ];
     if (!state.next?.load) this.#args.loading.delete(this.#args.declared.name);
     if (live && live.copy === state.live && !live.copy.covered && this.#isComparisonDue()) {
@@ -86,7 +89,7 @@ export class Collection {
     if (!plan || (problems.length > 0 && command !== "back")) return problems.join("; ");
     if (command === "rebuild") {
       Object.assign(state, { next: undefined, rejected: undefined });
-      this.#blocked = undefined;
+      [this.#blocked, this.#failedBuilds] = [undefined, 0];
       if (live) live.outdated = "somebody asked for it";
     } else if (command === "compare") {
       if (!live) return "it has not been built yet";
@@ -190,13 +193,16 @@ export class Collection {
   async #build(plan: Plan, reason: string): Promise<void> {
     const { declared, loading } = this.#args;
     const { source, index, tell } = this.#parts;
-    const { state } = this.#copies;
+    const { state, counts } = this.#copies;
     loading.add(declared.name);
+    const rows = await source.count(plan.documents);
+    const perRow = await memoryPerRow(this.#parts, declared);
+    // The former collection makes room, and stays if that is not enough.
+    const freed = perRow * ((state.former && counts.get(state.former.copy.name)) ?? 0);
+    this.#block(plan, await lackOfMemory(this.#parts, perRow * rows, freed), 5 * minute);
+    if (this.#blocked) return;
     state.former = undefined;
     await this.#reconcile();
-    const rows = await source.count(plan.documents);
-    this.#block(plan, await lackOfMemory(this.#parts, await memoryFor(this.#parts, declared, rows)), 5 * minute);
-    if (this.#blocked) return;
     const start = await startingPoint(this.#parts, plan);
     const name = this.#copies.newName();
     await index.create(name, declared.schema);
@@ -211,7 +217,8 @@ export class Collection {
   async #advance(plan: Plan): Promise<Progress> {
     const { index } = this.#parts;
     const reason = this.#reasonToBuild();
-    if (reason !== undefined && this.#args.loading.size === 0) await this.#build(plan, reason);
+    const mayBegin = this.#args.loading.size === 0 && Date.now() >= this.#retryAt;
+    if (reason !== undefined && mayBegin) await this.#build(plan, reason);
     const { live, next } = this.#copies.state;
     if (!next) return "idle";
     const { load } = next;
@@ -242,9 +249,12 @@ export class Collection {
     this.#failedBuilds = 0;
   }
 
-  /** Short at first: a topic that a migration's first rows create has no leader for a moment. */
-  #nextPause(): number {
-    return Math.min(1000 * 2 ** this.#failedBuilds++, minute / 2);
+  #fail(plan: Plan, reason: string): void {
+    const pause = retries[this.#failedBuilds++];
+    if (pause === undefined) return this.#block(plan, reason, minute / 2);
+    this.#copies.state.next = undefined;
+    this.#retryAt = Date.now() + pause;
+    this.#parts.tell(`the build of ${this.#args.declared.name} has failed, and begins again: ${reason}`);
   }
 
   #block({ shape }: Plan, reason: string | undefined, time: number): void {

@@ -10,22 +10,23 @@ const bytesPerDocument = 50;
 
 const mebibytes = (bytes: number) => `${Math.ceil(bytes / 2 ** 20)}Mi`;
 
-/** The memory that a copy of so many rows needs, judged by the first of them. */
-export async function memoryFor({ source }: Parts, { documents, schema }: Declaration, rows: number): Promise<number> {
+/** The memory that a row needs, judged by the first ones. */
+export async function memoryPerRow({ source }: Parts, { documents, schema }: Declaration): Promise<number> {
   const sample = (await source.rows(documents, await source.ids(documents, undefined, 50))).documents;
   const indexed = schema.fields.filter(({ index }) => index !== false).map(({ name }) => name);
   const isIndexed = (column: string) => indexed.some((name) => name.includes("*") || name.split(".")[0] === column);
   const bytes = sample
     .flatMap(({ json }) => Object.entries(JSON.parse(json) as object))
     .reduce((sum, [column, value]) => sum + (isIndexed(column) ? Buffer.byteLength(JSON.stringify(value)) : 0), 0);
-  return rows * (bytesPerDocument + (bytesPerByte * bytes) / Math.max(1, sample.length));
+  return bytesPerDocument + (bytesPerByte * bytes) / Math.max(1, sample.length);
 }
 
-/** Why Typesense has no room for so many further bytes; undefined if it has. */
-export async function lackOfMemory({ index }: Parts, needed: number): Promise<string | undefined> {
+/** Why Typesense has no room for so many further bytes, once others are freed; undefined if it has. */
+export async function lackOfMemory({ index }: Parts, needed: number, freed = 0): Promise<string | undefined> {
   const { used, limit } = await index.memory();
-  if (used + needed <= limit * usable) return undefined;
+  const total = used - freed + needed;
+  if (total <= limit * usable) return undefined;
   const need = needed > 0 ? `the new collection needs about ${mebibytes(needed)}, and ` : "";
-  const enough = needed > 0 ? ` to ${mebibytes((used + needed) / usable)} or more` : "";
+  const enough = needed > 0 ? ` to ${mebibytes(total / usable)} or more` : "";
   return `${need}Typesense uses ${mebibytes(used)} of ${mebibytes(limit)}. Raise typesense.resources.limits.memory${enough}`;
 }

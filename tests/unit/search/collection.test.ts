@@ -176,6 +176,38 @@ describe("a build", () => {
     expect((await report()).problems).toEqual(["it is not built: no such sorting field"]);
   });
 
+  test("that somebody asks for and that fails for a moment begins again, and no comparison takes its place", async () => {
+    const { create, content } = model.index;
+    const former = content.alias;
+    model.index.create = () => Promise.reject(new Error("no leader"));
+    await begin("rebuild");
+    await model.step();
+    expect(await report()).toMatchObject({ activity: "waiting to be built: somebody asked for it", problems: [] });
+    model.index.create = create;
+    await model.settle();
+    expect(model.index.content.alias).not.toBe(former);
+  });
+
+  test("that is refused for its memory leaves the way back", async () => {
+    const former = model.index.content.alias;
+    await begin("rebuild");
+    await model.settle();
+    model.index.used = 2 ** 30;
+    await begin("rebuild");
+    await model.settle();
+    expect((await report()).problems[0]).toMatch(/^it is not built: the new collection needs/);
+    expect([await begin("back"), model.index.content.alias]).toEqual([undefined, former]);
+  });
+
+  test("takes the memory of the former collection", async () => {
+    await begin("rebuild");
+    await model.settle();
+    model.index.used = 0.85 * 2 ** 30 - 1000;
+    await begin("rebuild");
+    await model.step();
+    expect(await report()).toMatchObject({ activity: expect.stringMatching(/^building/), problems: [] });
+  });
+
   test("that does not fit is refused, and a comparison makes up for the truncate", async () => {
     const before = names();
     model.index.used = 0.85 * 2 ** 30;

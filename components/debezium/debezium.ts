@@ -20,7 +20,6 @@ import {
   databaseSecret,
   job,
   registrationPod,
-  shortPolls,
   workerCheck,
   workerPod,
   workerProperties,
@@ -84,7 +83,7 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
       "connect-distributed.properties": workerProperties(template, settings, kafka),
     };
     const registered = {
-      "connector.json": `${JSON.stringify({ ...connectorConfig(settings, args.postgresql), ...(args.isUrgent && shortPolls) }, undefined, 2)}\n`,
+      "connector.json": `${JSON.stringify(connectorConfig(settings, args.postgresql, args.isUrgent), undefined, 2)}\n`,
     };
     // After the Job, so that it never names tables which the database has refused: the next preview compares with it.
     const afterJob = { ...own, dependsOn: [prepared] };

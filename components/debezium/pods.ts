@@ -68,13 +68,11 @@ const skipBadEvents = {
   "producer.override.delivery.timeout.ms": "2147483647",
 };
 
-/** By default Debezium waits up to 500 ms for the log, and again for its own queue. */
-export const shortPolls = { "poll.interval.ms": "50" };
-
 /** The connector's configuration. Kafka Connect accepts only strings. */
 export const connectorConfig = (
   settings: DebeziumSettings,
   postgresql: Pick<PostgresqlStore, "primary" | "database" | "logName">,
+  isUrgent = false,
 ): Record<string, string> => {
   const { queueBytes, queued, batch } = captureMemory(settings);
   return {
@@ -120,6 +118,8 @@ export const connectorConfig = (
     "topic.creation.default.replication.factor": "3",
     "topic.creation.default.partitions": String(settings.topicPartitions),
     ...(settings.badEvents === "skip" && skipBadEvents),
+    // By default Debezium waits up to 500 ms for the log, and again for its own queue.
+    ...(isUrgent && { "poll.interval.ms": "50" }),
   };
 };
 

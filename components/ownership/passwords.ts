@@ -18,11 +18,14 @@ const places: Readonly<Record<string, Place>> = {
   "nx-typesense-secret-password": { secret: "nx-typesense-secret", key: "TYPESENSE_API_KEY" },
 };
 
+/** The Kafka users of the layer itself. */
+const ownUser = "(debezium|search-worker)";
+
 /** With these, the applications log in: they are where others have made the Secrets of the stores. */
 const variables: readonly (readonly [resource: RegExp, variable: string])[] = [
   [/^nx-postgresql-app-secret-/, "APP_ENV_POSTGRES_PASSWORD"],
   [/^nx-redis-/, "APP_ENV_CACHE_REDIS_PASSWORD"],
-  [/^nx-kafka-user-nx\.(?!(debezium|search-worker)-password$)/, "APP_ENV_KAFKA_SASL_PASSWORD"],
+  [new RegExp(`^nx-kafka-user-nx\\.(?!${ownUser}-password$)`), "APP_ENV_KAFKA_SASL_PASSWORD"],
   [/^nx-typesense-/, "APP_ENV_TYPESENSE_API_KEY"],
 ];
 
@@ -42,7 +45,7 @@ export function describePlaces(resource: string): string {
 /** Where the Secrets of each name belong. Others copy them to further namespaces, and a copy may be out of date. */
 const homes: readonly (readonly [secret: RegExp, namespace: Namespace])[] = [
   [/^nx-postgresql-/, "nx-persistent"],
-  [/^nx-typesense-|^nx-kafka-user-nx\.(debezium|search-worker)$/, "nx-search"],
+  [new RegExp(`^nx-typesense-|^nx-kafka-user-nx\\.${ownUser}$`), "nx-search"],
   [/^nx-shared-secret$|^nx-kafka-user-(?!nx\.)/, "nx-backend"],
   [/^nx-(redis|kafka)-/, "nx-broker"],
 ];

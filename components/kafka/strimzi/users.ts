@@ -1,4 +1,5 @@
 import type { KafkaAccess } from "../../settings/index.ts";
+import { heartbeatTopic } from "../../contract/topics.ts";
 import { operatorSecretPrefix } from "./kafka-cluster.ts";
 
 /** Secret with the users' passwords by name, next to the `KafkaUser` objects, which cannot read those of clients. */
@@ -45,7 +46,7 @@ export const applicationAcls = ({ access, topics, captured }: ApplicationAclArgs
 /** Debezium's: the topics of captured changes and of its heartbeats, and those and the group of Kafka Connect. */
 export const captureAcls = (captured: string, worker: string): readonly Acl[] => [
   onPrefix("topic", `${captured}.`, "Create", "Describe", "DescribeConfigs", "Write"),
-  on("topic", `__debezium-heartbeat.${captured}`, "Create", "Describe", "DescribeConfigs", "Write"),
+  on("topic", heartbeatTopic(captured), "Create", "Describe", "DescribeConfigs", "Write"),
   ...["configs", "offsets", "status"].map((name) =>
     on("topic", `${worker}-${name}`, "Create", "Describe", "DescribeConfigs", "Read", "Write"),
   ),
@@ -55,7 +56,7 @@ export const captureAcls = (captured: string, worker: string): readonly Acl[] =>
 /** The search workers': reading captured changes and heartbeats, in no group. */
 export const readerAcls = (captured: string): readonly Acl[] => [
   onPrefix("topic", `${captured}.`, "Describe", "Read"),
-  on("topic", `__debezium-heartbeat.${captured}`, "Describe", "Read"),
+  on("topic", heartbeatTopic(captured), "Describe", "Read"),
 ];
 
 /**

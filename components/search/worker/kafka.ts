@@ -1,5 +1,6 @@
 /** Debezium's topics. Nobody joins a group or commits offsets: each copy has its own positions, in Typesense. */
 import { Consumer, findErrorBy, type SASLOptions } from "@platformatic/kafka";
+import { heartbeatTopic } from "../../contract/topics.ts";
 import type { Config, Login } from "./config.ts";
 import type { ColumnName } from "./description.ts";
 import type { Log, Positions, Reader } from "./parts.ts";
@@ -71,7 +72,7 @@ export class Topics implements Log {
   async #find(watched: readonly ColumnName[]): Promise<Topic[]> {
     const { topicPrefix } = this.#config;
     const wanted = [
-      { name: `__debezium-heartbeat.${topicPrefix}`, watched: [] },
+      { name: heartbeatTopic(topicPrefix), watched: [] },
       ...[...new Set(watched.map(({ table }) => table))].map((table) => ({
         name: `${topicPrefix}.${table}`,
         watched: watched.filter((each) => each.table === table),

@@ -1,6 +1,7 @@
 /** Entry point of both containers of a worker's pod, and of the commands that run in it. */
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
+import { printable } from "../../settings/printable.ts";
 import { request, status } from "./commands.ts";
 import type { Config, Login } from "./config.ts";
 import { Desk } from "./desk.ts";
@@ -17,8 +18,8 @@ const login = (store: string): Login => ({
   password: secret(`${store}/password`),
 });
 
-/** Lines have keys and messages of the database's users, which must not act on a terminal. */
-const print = (line: string) => console.log(line.replace(/\p{Cc}/gu, " "));
+/** Lines have keys and messages of the database's users, which must not act on a terminal or begin a line. */
+const print = (line: string) => console.log(printable(line.replace(/[\r\n]/g, " ")));
 
 async function main(word = "", collection = ""): Promise<number | undefined> {
   if (word === "keys") {

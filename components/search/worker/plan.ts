@@ -1,5 +1,5 @@
 /** Makes of a declaration and the catalog what a collection follows, and finds what speaks against building it. */
-import { createHash } from "node:crypto";
+import { sha256 } from "../../passwords/digest.ts";
 import type { Declaration } from "./config.ts";
 import type { Column, Description, Relation } from "./description.ts";
 import { checkLinks, isKeyType, type Way } from "./links.ts";
@@ -56,7 +56,7 @@ function fieldProblems(field: Field, { name: view, columns }: Relation): string[
   return [`the field ${name} is ${type}, and the column of ${view} is ${column.type}. ${fix}`];
 }
 
-const digest = (value: unknown) => createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 16);
+const digest = (value: unknown) => sha256(JSON.stringify(value)).slice(0, 16);
 
 /** @param log names of the servers and of the topics */
 export function inspect(declared: Declaration, description: Description, log: readonly string[]): Inspection {

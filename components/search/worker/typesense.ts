@@ -178,7 +178,7 @@ export class TypesenseIndex implements Index {
     try {
       const page: string[] = [];
       for await (const line of createInterface({ input })) {
-        if (line !== "" && page.push(documentOf(line).id) === 500) yield page.splice(0);
+        if (line !== "" && page.push((JSON.parse(line) as { id: string }).id) === 500) yield page.splice(0);
       }
       yield page;
     } finally {

@@ -70,6 +70,8 @@ export async function watch(api: ClusterApi, object: ObjectReference, state: Wat
     } catch (error) {
       // An API server that is away for a moment is no reason to give up: the provider goes on waiting too.
       if (!(error instanceof Refusal)) continue;
+      // A takeover makes it again. If it stays away, the wait after the change says so.
+      if (error.message.endsWith(deleted)) continue;
       state.failure = error;
       if (!state.isOver) await mark(api, object, "true");
       return;
@@ -92,7 +94,7 @@ export async function untilRolledOut(api: ClusterApi, object: ObjectReference, l
   let told: string | undefined;
   const pending = await until(async () => {
     const live = await api.read<Workload>(object);
-    if (live === undefined) throw failed("somebody has deleted it");
+    if (live === undefined) throw failed(deleted);
     const reason = pendingRollout(live);
     if (reason === undefined || reason === unobserved) return reason;
     if (reason !== told) void log.status(`waiting for ${object.kind} ${namespace}/${name}: ${reason}`);
@@ -104,6 +106,7 @@ export async function untilRolledOut(api: ClusterApi, object: ObjectReference, l
   if (pending !== undefined) throw failed(`${pending}. See \`kubectl describe pods --namespace ${namespace} ${name}\``);
 }
 
+const deleted = "somebody has deleted it";
 const unobserved = "the controller has not observed the change";
 
 /** Why the rollout is not complete; undefined if all pods match the spec and are ready. */

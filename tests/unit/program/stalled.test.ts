@@ -77,6 +77,20 @@ test("a request that fails does not end the provider's wait; an obstacle does", 
   expect(JSON.stringify(patch.mock.calls[0]?.[1])).toContain('"bana.data/given-up":"true"');
 });
 
+test("a workload that a takeover deletes and makes again does not fail the update", async () => {
+  const plain = set({ updatedReplicas: 1, readyReplicas: 1 });
+  const object = { ...plain, metadata: { ...plain.metadata, annotations: { "pulumi.com/waitFor": waitFor } } };
+  const api = clusterWith([object]);
+  const state: Parameters<typeof watch>[2] = { isOver: false };
+  const answers = [object, undefined, object, object];
+  jest.spyOn(api, "read").mockImplementation(() => {
+    state.isOver = answers.length <= 1;
+    return Promise.resolve(answers.shift());
+  });
+  await watch(api, object, state, { timeoutMs: 60_000, hopelessMs: 0, pollMs: 1 });
+  expect([state.failure, answers]).toEqual([undefined, []]);
+});
+
 test("pods that the cluster refuses end the wait", async () => {
   const conditions = [{ type: "ReplicaFailure", message: "exceeded quota" }];
   expect((await outcome(workload("Deployment", { conditions }))).error).toContain(

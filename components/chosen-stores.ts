@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi } from "./cluster/api.ts";
 import { backupStore, type ServerName, type Settings } from "./settings/index.ts";
 import { usesSearch } from "./settings/search.ts";
+import { captureUser, searchUser } from "./contract/names.ts";
 import type { KafkaStore, PostgresqlStore } from "./contract/stores.ts";
 import { debezium } from "./debezium/endpoint.ts";
 import { connector } from "./debezium/pods.ts";
@@ -18,12 +19,6 @@ import { PostgresqlOnCloudNativePg } from "./postgresql/cloudnative-pg/postgresq
 import type { LiveClusters } from "./postgresql/cloudnative-pg/state.ts";
 import { Postgresql } from "./postgresql/statefulset/postgresql.ts";
 import { searchWorkers } from "./search/endpoint.ts";
-
-/** Kafka's user for Debezium. */
-export const captureUser = "nx.debezium";
-
-/** Kafka's user for the search workers. */
-export const searchUser = "nx.search-worker";
 
 export interface ChosenStoreArgs {
   readonly settings: Settings;

@@ -11,6 +11,12 @@ export const certManagerNamespace = "cert-manager" as const;
 export type Namespace =
   (typeof namespaces)[number] | typeof operatorsNamespace | typeof strimziNamespace | typeof certManagerNamespace;
 
+/** Kafka's user for Debezium. */
+export const captureUser = "nx.debezium";
+
+/** Kafka's user for the search workers. */
+export const searchUser = "nx.search-worker";
+
 /** Labels of every object of the data layer. */
 export const commonLabels = {
   "app.kubernetes.io/part-of": "bana-data-layer",

@@ -1,5 +1,5 @@
 import type { ClusterApi } from "../cluster/api.ts";
-import { namespaces, type Namespace } from "../contract/names.ts";
+import { captureUser, namespaces, searchUser, type Namespace } from "../contract/names.ts";
 
 interface Secret {
   readonly metadata: { readonly name: string };
@@ -18,14 +18,14 @@ const places: Readonly<Record<string, Place>> = {
   "nx-typesense-secret-password": { secret: "nx-typesense-secret", key: "TYPESENSE_API_KEY" },
 };
 
-/** The Kafka users of the layer itself. */
-const ownUser = "(debezium|search-worker)";
+/** The Kafka users of the layer itself, as a pattern. */
+const ownUser = `(${captureUser}|${searchUser})`.replaceAll(".", "\\.");
 
 /** With these, the applications log in: they are where others have made the Secrets of the stores. */
 const variables: readonly (readonly [resource: RegExp, variable: string])[] = [
   [/^nx-postgresql-app-secret-/, "APP_ENV_POSTGRES_PASSWORD"],
   [/^nx-redis-/, "APP_ENV_CACHE_REDIS_PASSWORD"],
-  [new RegExp(`^nx-kafka-user-nx\\.(?!${ownUser}-password$)`), "APP_ENV_KAFKA_SASL_PASSWORD"],
+  [new RegExp(`^nx-kafka-user-(?!${ownUser}-password$)nx\\.`), "APP_ENV_KAFKA_SASL_PASSWORD"],
   [/^nx-typesense-/, "APP_ENV_TYPESENSE_API_KEY"],
 ];
 
@@ -45,7 +45,7 @@ export function describePlaces(resource: string): string {
 /** Where the Secrets of each name belong. Others copy them to further namespaces, and a copy may be out of date. */
 const homes: readonly (readonly [secret: RegExp, namespace: Namespace])[] = [
   [/^nx-postgresql-/, "nx-persistent"],
-  [new RegExp(`^nx-typesense-|^nx-kafka-user-nx\\.${ownUser}$`), "nx-search"],
+  [new RegExp(`^nx-typesense-|^nx-kafka-user-${ownUser}$`), "nx-search"],
   [/^nx-shared-secret$|^nx-kafka-user-(?!nx\.)/, "nx-backend"],
   [/^nx-(redis|kafka)-/, "nx-broker"],
 ];

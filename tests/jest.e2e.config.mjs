@@ -8,5 +8,5 @@ export default {
   testSequencer: "<rootDir>/tests/e2e/support/sequencer.mjs",
   reporters: ["<rootDir>/tests/e2e/support/reporter.mjs"],
   maxWorkers: 1,
-  testTimeout: 600_000,
+  testTimeout: 1_260_000,
 };

@@ -69,7 +69,7 @@ describe("ten thousand changes while Debezium, a broker and the primary fail", (
     await replacePod(primary);
     await done(count);
     await changes.ended;
-  }, 1_200_000);
+  });
 
   test("each produce an event", async () => {
     const numbers = Array.from({ length: count }, (_, index) => index + 1);

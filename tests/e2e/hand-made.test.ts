@@ -23,8 +23,6 @@ import { User } from "./support/user.ts";
 
 const layer = join(import.meta.dirname, "hand-made");
 
-/** Every server restarts, beside the tests of the production layer. */
-const patience = 20 * 60_000;
 let user: User;
 
 /** The commands that install stack `staging`, whose name the layer's Kafka user has: those before the preview, and the others. */
@@ -79,7 +77,7 @@ beforeAll(async () => {
   await kubectl(["wait", "--for=condition=complete", "jobs", "--all", "--all-namespaces", "--timeout=400s"]);
   await kubectl(["wait", "--for=condition=ready", "pods", "--selector=app", "--all-namespaces", "--timeout=400s"]);
   await startApplication();
-}, patience);
+});
 afterAll(async () => {
   await removeApplication();
   await kubectl(["label", "nodes", "--all", "node.kubernetes.io/pool-"]);
@@ -124,11 +122,7 @@ const takenOver = async () => {
   await user.type("pulumi preview --expect-no-changes");
 };
 
-test(
-  "a layer that somebody made by hand is taken over under running applications, and nothing is lost",
-  takenOver,
-  patience,
-);
+test("a layer that somebody made by hand is taken over under running applications, and nothing is lost", takenOver);
 
 test("its passwords can be changed from then on", async () => {
   await user.type(

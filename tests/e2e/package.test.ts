@@ -13,11 +13,10 @@ let user: User;
 const copy = (file: string) => cpSync(path.join(import.meta.dirname, "support", file), path.join(user.folder, file));
 const write = (file: string, content: object) => writeFileSync(path.join(user.folder, file), JSON.stringify(content));
 
-// npm installs the development dependencies of a git URL, to compile it.
 beforeAll(async () => {
   user = new User();
   await user.type(`export PATH=${path.dirname(process.execPath)}:$PATH`, "npm init --yes", ...install);
-}, 20 * 60_000);
+});
 afterAll(() => user.remove());
 
 test("the package has the commands, whose state is in the caller's folder", async () => {

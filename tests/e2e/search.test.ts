@@ -28,7 +28,7 @@ const broker = { namespace: "nx-broker", name: "nx-kafka-1" };
 
 const kill = async (pod: Named, container: string) => killTree((await containerProcess(pod, container)).pid);
 
-beforeAll(declareShop, 900_000);
+beforeAll(declareShop);
 afterAll(async () => {
   await removeShop(sql);
   await sql("drop table if exists sale.brands");
@@ -38,7 +38,7 @@ afterAll(async () => {
   expect(await sql("create table sale.later (); drop table sale.later; select to_regrole('search_user') is null")).toBe(
     "t",
   );
-}, 900_000);
+});
 
 test("a declared collection waits for its migration, and a second preview shows no change", async () => {
   await eventually(async () => {
@@ -92,7 +92,7 @@ test("while a broker, the capture, the primary, Typesense and the worker are kil
   ).toEqual([]);
   // Events alone have kept it right.
   expect(await target()).toBe(collection);
-}, 1_200_000);
+});
 
 test("the other worker takes over from one that hangs, and that one stops when it wakes up", async () => {
   const first = await activeWorker(sql);
@@ -143,7 +143,7 @@ test("a truncate, and rows deleted while the slot was lost, leave no old documen
   await isEqual();
   await eventually(async () => (await sql("select count(*) from debezium.snapshot_request")) === "0", patience);
   await sql("delete from debezium.lost_slot");
-}, 900_000);
+});
 
 test("events that have expired while no worker ran are made up for", async () => {
   const pods = (await list<Pod>("pods", node.namespace)).filter(({ metadata }) =>

@@ -10,7 +10,6 @@ import { User } from "./support/user.ts";
 
 /** The first release. A clone needs its history: `git fetch --unshallow`. */
 const released = "f1e2291";
-const minutes = 20;
 
 let user: User;
 
@@ -40,30 +39,26 @@ beforeAll(async () => {
   await user.createStack("local");
   await up();
   await startApplication();
-}, minutes * 60_000);
+});
 afterAll(async () => {
   await removeApplication();
   await user.type("pulumi destroy --run-program --skip-preview");
   user.remove();
 });
 
-test(
-  "a data layer of the first release is updated under a running application, the primary after its replica",
-  async () => {
-    const before = await kept();
-    const writing = startWriting();
-    await written(writing, 20, 120);
+test("a data layer of the first release is updated under a running application, the primary after its replica", async () => {
+  const before = await kept();
+  const writing = startWriting();
+  await written(writing, 20, 120);
 
-    rmSync(user.folder, { recursive: true });
-    await user.checkOutInstalled();
-    await up();
+  rmSync(user.folder, { recursive: true });
+  await user.checkOutInstalled();
+  await up();
 
-    await written(writing, 20, 120);
-    await writing.stop();
-    expect(await missing(writing.acknowledged)).toEqual(none);
-    expect(await kept()).toEqual(before);
-    expect(await startOf(replica)).toBeLessThan(await startOf(primary));
-    await user.type("pulumi preview --expect-no-changes");
-  },
-  minutes * 60_000,
-);
+  await written(writing, 20, 120);
+  await writing.stop();
+  expect(await missing(writing.acknowledged)).toEqual(none);
+  expect(await kept()).toEqual(before);
+  expect(await startOf(replica)).toBeLessThan(await startOf(primary));
+  await user.type("pulumi preview --expect-no-changes");
+});

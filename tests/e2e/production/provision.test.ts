@@ -1,26 +1,16 @@
-import { succeed } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import { isReady, list, type Pod } from "../support/kubernetes.ts";
 import { objectNames } from "../support/objects.ts";
 import { saveFirst } from "../support/saved-values.ts";
 import { session } from "../support/session.ts";
-import { planned, pulumi, pulumiCommand } from "../support/stack.ts";
-
-/** Seconds for the bring-up: twice what a busy machine with two cores took. */
-const bringUp = 1200;
+import { planned, pulumi } from "../support/stack.ts";
 
 describe("the production layer on an empty cluster", () => {
-  test(
-    "comes up",
-    async () => {
-      await saveFirst("objects of the empty cluster", objectNames);
-      // the outputs would crowd the cause of a failure out of its message
-      const up = ["up", "--yes", "--skip-preview", "--suppress-outputs", ...session().mandatoryPolicies];
-      const { command, args, options } = pulumiCommand(up);
-      await succeed(command, args, { ...options, timeout: bringUp });
-    },
-    (bringUp + 60) * 1000,
-  );
+  test("comes up", async () => {
+    await saveFirst("objects of the empty cluster", objectNames);
+    // the outputs would crowd the cause of a failure out of its message
+    await pulumi("up", "--yes", "--skip-preview", "--suppress-outputs", ...session().mandatoryPolicies);
+  });
 
   // An active Pooler may have a pod that is not ready yet.
   test("has all pods Ready and all Jobs completed soon after up ends", async () => {

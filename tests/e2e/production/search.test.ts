@@ -14,12 +14,12 @@ beforeAll(async () => {
   await declareShop();
   const { printed, expected } = await runExample();
   expect(printed).toEqual(expected);
-}, 900_000);
+});
 afterAll(async () => {
   await eventually(isWhole, patience);
   await removeShop(sql);
   await kubectl(["delete", "job", "--namespace", namespace, "backup-of-search", "--ignore-not-found"]);
-}, 900_000);
+});
 
 test("search follows while the first broker is cut off without a word", async () => {
   const changes = keepOn("change");
@@ -52,7 +52,7 @@ test("it follows a promoted replica and each new leader of Typesense, and a rebu
   await isEqual();
   expect(await target()).not.toBe(before);
   expect(searches.lines.filter(({ found }) => !found)).toEqual([]);
-}, 1_200_000);
+});
 
 test("after a restore of Typesense, the events since the backup are followed again", async () => {
   const before = await target();
@@ -62,4 +62,4 @@ test("after a restore of Typesense, the events since the backup are followed aga
   expect(await restore("typesense", "--into-existing")).toMatchObject({ code: 0 });
   await isEqual();
   expect(await target()).toBe(before);
-}, 900_000);
+});

@@ -13,13 +13,16 @@ export interface CommandOptions {
   readonly env?: NodeJS.ProcessEnv;
   /** Standard input; none by default. */
   readonly input?: string;
-  /** Seconds after which the command is killed; its code is then 1. @default 540, less than the timeout of a test */
+  /**
+   * Seconds after which the command is killed; its code is then 1.
+   * @default 1200: twice what the longest updates take beside another cluster on two cores, less than the timeout of a test
+   */
   readonly timeout?: number;
 }
 
 /** Runs a command and returns its result even when it fails. Throws only when it cannot be started. */
 export async function attempt(command: string, args: readonly string[], options: CommandOptions = {}): Promise<Result> {
-  const { cwd, env, input = "", timeout = 540 } = options;
+  const { cwd, env, input = "", timeout = 1200 } = options;
   const child = spawn(command, args, { cwd, env, stdio: "pipe", timeout: timeout * 1000, killSignal: "SIGKILL" });
   const output = { stdout: "", stderr: "" };
   for (const name of ["stdout", "stderr"] as const) {
@@ -32,7 +35,8 @@ export async function attempt(command: string, args: readonly string[], options:
   return new Promise((resolve, reject) => {
     child.once("error", reject);
     child.once("close", (code, signal) => {
-      if (signal !== null) output.stderr += `\nended by ${signal}`;
+      if (child.killed) output.stderr += `\nkilled at the test's time limit of ${timeout} s`;
+      else if (signal !== null) output.stderr += `\nended by ${signal}`;
       resolve({ code: code ?? 1, ...output });
     });
   });

@@ -65,7 +65,7 @@ export class User {
   /** Types lines, and returns the result even when one fails. */
   try(...lines: readonly string[]): Promise<Result> {
     const { command, args, options } = this.shell(...lines);
-    return attempt(command, args, { ...options, timeout: 19 * 60 });
+    return attempt(command, args, options);
   }
 
   /** Types lines, and returns their output; throws when one fails. */

@@ -85,7 +85,7 @@ afterAll(async () => {
   user.remove();
 });
 
-const takenOver = async () => {
+test("a layer that somebody made by hand is taken over under running applications, and nothing is lost", async () => {
   const writing = startWriting();
   await written(writing, 20, 60);
   const before = await kept();
@@ -120,9 +120,7 @@ const takenOver = async () => {
   expect(await kept()).toMatchObject(before);
   expect(await usersAndSlots()).toEqual({ users: ["nx.debezium", "nx.staging", "reports"], slots: ["nx_debezium"] });
   await user.type("pulumi preview --expect-no-changes");
-};
-
-test("a layer that somebody made by hand is taken over under running applications, and nothing is lost", takenOver);
+});
 
 test("its passwords can be changed from then on", async () => {
   await user.type(

@@ -197,7 +197,10 @@ function listenScript({ ports }: Pod): string {
 
 /** The manifest of a workload that runs a script. */
 function manifest({ kind, name, labels, ports, hostNetwork }: Pod, script: string) {
-  const container = { name: "probe", image, imagePullPolicy: "IfNotPresent", command: ["sh", "-c", script], ports };
+  // Without a request, a pod gets next to no CPU while other pods start, and a probe that is too slow reads as closed.
+  const resources = { requests: { cpu: "10m" } };
+  const command = ["sh", "-c", script];
+  const container = { name: "probe", image, imagePullPolicy: "IfNotPresent", command, ports, resources };
   const restartPolicy = kind === "batch/v1:Job" ? "Never" : "Always";
   const grace = { terminationGracePeriodSeconds: 0, automountServiceAccountToken: false };
   const spec = { ...grace, restartPolicy, hostNetwork, containers: [container] };

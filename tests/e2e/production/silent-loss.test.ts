@@ -34,7 +34,9 @@ async function redisMaster(): Promise<Named> {
 }
 
 async function kafkaLeader(): Promise<Named> {
-  const metadata = await exec(application, ["kcat", "-F", "/tmp/kafka.conf", "-L", "-J", "-t", "nx.example.notes"]);
+  // On a busy machine, TLS and the login can take more than the 5 s that kcat waits by default.
+  const kcat = ["kcat", "-F", "/tmp/kafka.conf", "-m", "30"];
+  const metadata = await exec(application, [...kcat, "-L", "-J", "-t", "nx.example.notes"]);
   const { topics } = JSON.parse(metadata) as { topics: [{ partitions: [{ leader: number }] }] };
   return { namespace: "nx-broker", name: `nx-kafka-${String(topics[0].partitions[0].leader)}` };
 }

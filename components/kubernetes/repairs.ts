@@ -10,7 +10,7 @@ import { isOfDataLayer } from "../contract/names.ts";
 import { reasonToRepair, type Observed } from "./damage.ts";
 
 /** When the object was last applied again. The program repeats the cluster's value, or the next update would remove it. */
-const stamp = "bana.data/repaired";
+export const stamp = "bana.data/repaired";
 
 const ofLayer = "labelSelector=app.kubernetes.io/part-of%3Dbana-data-layer";
 

@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi, ObjectReference } from "../cluster/api.ts";
 import { until } from "../cluster/until.ts";
 import { log, Refusal } from "../contract/messages.ts";
+import { stamp } from "./repairs.ts";
 import { lastingObstacle, patience, type Workload } from "./stalled.ts";
 
 const waiting = { ...patience, timeoutMs: 20 * 60 * 1000 };
@@ -13,8 +14,25 @@ const givenUp = "bana.data/given-up";
 const isObserved = "$.status.observedGeneration==$.metadata.generation";
 const allPods = ["replicas", "updatedReplicas", "readyReplicas"].map((count) => `$.status.${count}==$.spec.replicas`);
 const ends = [[isObserved, ...allPods].join("&&"), "$.spec.replicas==0", `$.metadata.labels['${givenUp}']=='true'`];
-/** Selects something when the wait is over (RFC 9535). The provider's parser fails at some spaces. */
-export const waitFor = `jsonpath={.spec.selector[?${ends.join("||")}]}`;
+
+/** The annotation that tells the provider what to wait for. */
+const waitFor = "pulumi.com/waitFor";
+
+const annotation = (name: string): string => `$.metadata.annotations['${name}']`;
+
+/**
+ * Selects something when the wait is over (RFC 9535). The provider's parser fails at some spaces.
+ *
+ * The provider records in the state the first version of the object that ends its wait, and tells older ones only by their generation.
+ * A StatefulSet keeps its generation when only annotations change, so the wait asks for those that change alone: this one, and the
+ * time of a repair. Otherwise the next preview might propose the change again.
+ */
+export function endOfWait(annotations: Readonly<Record<string, string>> = {}): string {
+  // The time is read from the cluster, where anybody may have put other text.
+  const time = /^[\w:.-]+$/.exec(annotations[stamp] ?? "")?.[0];
+  const isCurrent = time === undefined ? annotation(waitFor) : `${annotation(stamp)}=='${time}'`;
+  return `jsonpath={.spec.selector[?${isCurrent}&&(${ends.join("||")})]}`;
+}
 
 /**
  * Ends the wait for a Deployment or StatefulSet whose pods cannot start: Pulumi's provider would go on until its time is up.
@@ -44,7 +62,7 @@ export function awaitRollouts(api: ClusterApi): pulumi.ResourceTransformation {
     const { metadata } = props as Workload;
     const hasRollout = /^kubernetes:apps\/v1:(Deployment|StatefulSet)$/.test(type);
     if (!hasRollout || metadata?.annotations?.["pulumi.com/skipAwait"] === "true") return undefined;
-    const annotations = { ...metadata?.annotations, "pulumi.com/waitFor": waitFor };
+    const annotations = { ...metadata?.annotations, [waitFor]: endOfWait(metadata?.annotations) };
     const hooks = { beforeCreate: [before], beforeUpdate: [before], afterCreate: [after], afterUpdate: [after] };
     const customTimeouts = { ...opts.customTimeouts, create: "25m", update: "25m" };
     return {
@@ -61,11 +79,12 @@ interface Watch {
 
 /** Begins before the provider has changed the workload, and so goes on when it looks rolled out. */
 export async function watch(api: ClusterApi, object: ObjectReference, state: Watch, limits = waiting): Promise<void> {
+  const declared = (object as Workload).metadata?.annotations?.[waitFor];
   while (!state.isOver) {
     await sleep(limits.pollMs, undefined, { ref: false });
     try {
       // In a takeover, another of the same name comes first.
-      const isOurs = (await api.read<Workload>(object))?.metadata?.annotations?.["pulumi.com/waitFor"] === waitFor;
+      const isOurs = (await api.read<Workload>(object))?.metadata?.annotations?.[waitFor] === declared;
       if (isOurs) await untilRolledOut(api, object, limits);
     } catch (error) {
       // An API server that is away for a moment is no reason to give up: the provider goes on waiting too.

@@ -523,7 +523,7 @@ StatefulSet nx-broker/nx-redis-exporter (not in staging):
   kind: StatefulSet
   metadata:
     annotations:
-      pulumi.com/waitFor: jsonpath={.spec.selector[?$.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true']}
+      pulumi.com/waitFor: jsonpath={.spec.selector[?$.metadata.annotations['pulumi.com/waitFor']&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true')]}
     labels:
       app.kubernetes.io/managed-by: pulumi
       app.kubernetes.io/name: nx-redis-exporter

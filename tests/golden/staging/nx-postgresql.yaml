@@ -106,7 +106,7 @@ Deployment nx-persistent/nx-pgbouncer:
   kind: Deployment
   metadata:
     annotations:
-      pulumi.com/waitFor: jsonpath={.spec.selector[?$.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true']}
+      pulumi.com/waitFor: jsonpath={.spec.selector[?$.metadata.annotations['pulumi.com/waitFor']&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true')]}
     labels:
       app.kubernetes.io/managed-by: pulumi
       app.kubernetes.io/name: pgbouncer
@@ -529,7 +529,7 @@ StatefulSet nx-persistent/nx-postgresql-primary:
   kind: StatefulSet
   metadata:
     annotations:
-      pulumi.com/waitFor: jsonpath={.spec.selector[?$.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true']}
+      pulumi.com/waitFor: jsonpath={.spec.selector[?$.metadata.annotations['pulumi.com/waitFor']&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true')]}
     labels:
       app.kubernetes.io/instance: nx-postgresql-primary
       app.kubernetes.io/managed-by: pulumi
@@ -861,7 +861,7 @@ StatefulSet nx-persistent/nx-postgresql-replica:
   kind: StatefulSet
   metadata:
     annotations:
-      pulumi.com/waitFor: jsonpath={.spec.selector[?$.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true']}
+      pulumi.com/waitFor: jsonpath={.spec.selector[?$.metadata.annotations['pulumi.com/waitFor']&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true')]}
     labels:
       app.kubernetes.io/instance: nx-postgresql-replica
       app.kubernetes.io/managed-by: pulumi

@@ -1,4 +1,5 @@
-import { pendingRollout } from "../../../components/kubernetes/rollout.ts";
+import { stamp } from "../../../components/kubernetes/repairs.ts";
+import { endOfWait, pendingRollout } from "../../../components/kubernetes/rollout.ts";
 
 const rolled = {
   metadata: { generation: 2 },
@@ -29,4 +30,21 @@ test("the rollout of a Deployment is pending while its only old pod stops", () =
 test("a rollout with zero replicas is complete without pods", () => {
   const status = { observedGeneration: 2, replicas: 0 };
   expect(pendingRollout({ ...rolled, spec: { ...rolled.spec, replicas: 0 }, status })).toBeUndefined();
+});
+
+describe("the provider's wait does not end at the version of a StatefulSet", () => {
+  const ownAnnotation = "[?$.metadata.annotations['pulumi.com/waitFor']&&(";
+
+  test("from before an upgrade that only adds the wait", () => {
+    expect(endOfWait()).toContain(ownAnnotation);
+  });
+
+  test("from before a repair", () => {
+    const time = "2026-01-02T03:04:05.678Z";
+    expect(endOfWait({ [stamp]: time })).toContain(`[?$.metadata.annotations['${stamp}']=='${time}'&&(`);
+  });
+});
+
+test("text that somebody has put in place of a repair's time does not become part of the wait", () => {
+  expect(endOfWait({ [stamp]: "x'||$.kind=='y" })).toBe(endOfWait());
 });

@@ -1,7 +1,7 @@
 import { beforeAll, expect, jest, test } from "@jest/globals";
 import { log } from "../../../components/contract/messages.ts";
 import { endIfHopeless } from "../../../components/kubernetes/hopeless-jobs.ts";
-import { untilRolledOut, waitFor, watch } from "../../../components/kubernetes/rollout.ts";
+import { endOfWait, untilRolledOut, watch } from "../../../components/kubernetes/rollout.ts";
 import { clusterWith, type TestObject } from "./cluster.ts";
 import { named } from "./preflight.ts";
 
@@ -67,7 +67,7 @@ test("pods of a former revision end no wait, and are deleted only if they cannot
 
 test("a request that fails does not end the provider's wait; an obstacle does", async () => {
   const plain = set();
-  const object = { ...plain, metadata: { ...plain.metadata, annotations: { "pulumi.com/waitFor": waitFor } } };
+  const object = { ...plain, metadata: { ...plain.metadata, annotations: { "pulumi.com/waitFor": endOfWait() } } };
   const api = clusterWith([object, pod(updated, crashing)]);
   jest.spyOn(api, "pods").mockRejectedValueOnce(new Error("HTTP 503"));
   const patch = jest.spyOn(api, "patch").mockResolvedValue();
@@ -79,7 +79,7 @@ test("a request that fails does not end the provider's wait; an obstacle does", 
 
 test("a workload that a takeover deletes and makes again does not fail the update", async () => {
   const plain = set({ updatedReplicas: 1, readyReplicas: 1 });
-  const object = { ...plain, metadata: { ...plain.metadata, annotations: { "pulumi.com/waitFor": waitFor } } };
+  const object = { ...plain, metadata: { ...plain.metadata, annotations: { "pulumi.com/waitFor": endOfWait() } } };
   const api = clusterWith([object]);
   const state: Parameters<typeof watch>[2] = { isOver: false };
   const answers = [object, undefined, object, object];

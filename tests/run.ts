@@ -7,7 +7,7 @@ import { wasShown } from "../tools/launcher/terminal/report.ts";
 import { alertRulesStep } from "./runner/alert-rules.ts";
 import { busyboxStep, onAlpine } from "./runner/busybox.ts";
 import { partsOf } from "./runner/choice.ts";
-import { endToEndSteps } from "./runner/e2e.ts";
+import { endToEndSuites } from "./runner/e2e.ts";
 import { runJest } from "./runner/jest.ts";
 import { shellcheckStep } from "./runner/shellcheck.ts";
 import { commandStep, type Duration, interruption, type Outcome, type Step } from "./runner/step.ts";
@@ -75,15 +75,20 @@ async function main(args: readonly string[]): Promise<number> {
       await Promise.all(together.map(count));
     }
   };
-  // End-to-end tests wait for much of their time, so those that only compute run beside them.
-  await Promise.all([
+  const [firstSuite, ...otherSuites] =
+    wanted.e2e === undefined ? [] : endToEndSuites({ checkout, logs, choice: wanted.e2e, keep, only });
+  const computing = Promise.all([
     wanted.unit && inTurn("unit", stepsOf.policies),
     (async () => {
       if (wanted.lint) await inTurn("lint", stepsOf.lint);
       if (wanted.unit) await inTurn("unit", stepsOf.unit);
     })(),
-    wanted.e2e && inTurn("e2e", endToEndSteps({ checkout, logs, choice: wanted.e2e, keep, only })),
   ]);
+  const endToEnd = firstSuite === undefined ? computing : inTurn("e2e", firstSuite);
+  // End-to-end tests wait for much of their time, so others run beside them: those that only compute, or another suite.
+  await Promise.race([computing, endToEnd]);
+  for (const suite of otherSuites) await inTurn("e2e", suite);
+  await Promise.all([computing, endToEnd]);
   process.stdout.write(`${[...timesOf((performance.now() - begun) / 1000, parts), ...atEnd].join("\n")}\n`);
   const skipped = totals.skipped > 0 ? `, ${totals.skipped} skipped` : "";
   process.stdout.write(`${totals.passed} passed, ${totals.failed} failed${skipped}\n`);

@@ -60,18 +60,21 @@ interface Suite {
 }
 
 /**
- * The end-to-end tests, stack after stack: each suite creates a cluster, runs jest on it, removes the cluster and verifies
- * that nothing remains. Two clusters at once starve each other on two cores, until probes fail and primaries fail over.
- * On a machine that cannot host a cluster, a single step fails, and reports every test as skipped, by name.
+ * The end-to-end tests by stack, to run side by side or one after the other: each suite creates a cluster, runs jest on
+ * it, removes the cluster and verifies that nothing remains. On a machine that cannot host a cluster, a single step
+ * fails, and reports every test as skipped, by name.
  */
-export async function* endToEndSteps(options: EndToEndOptions): AsyncGenerator<Together> {
+export function endToEndSuites(options: EndToEndOptions): readonly AsyncGenerator<Together>[] {
   const { checkout, logs, choice, keep, only } = options;
   const report = screenReporter(logs);
   const suites = suitesOf(choice);
   const kept = keep ? suites.at(-1) : undefined;
-  const skipped = await prepareMachine(checkout, report, suites, kept);
-  if (skipped !== undefined) yield [skipped];
-  else for (const suite of suites) yield* suiteSteps(suite, { checkout, report, keep: suite === kept, only });
+  let preparation: Promise<Step | undefined> | undefined;
+  return suites.map(async function* (suite, index) {
+    const skipped = await (preparation ??= prepareMachine(checkout, report, suites, kept));
+    if (skipped === undefined) yield* suiteSteps(suite, { checkout, report, keep: suite === kept, only });
+    else if (index === 0) yield [skipped];
+  });
 }
 
 function suitesOf({ local, policies, production }: Choice): Suite[] {

@@ -42,8 +42,8 @@ export interface RunOptions {
 }
 
 /**
- * Priorities, as `nice` counts. All programs of an embedded cluster together have the share of one program of priority 0.
- * So the tests must give way, or they would starve the servers that they test.
+ * Priorities, as `nice` counts. The tests must give way, or they would starve the servers that they test. Most kernels count
+ * them only within a session or cgroup: there, the weight of a cluster's cgroup sees to that.
  */
 const PRIORITY = { tests: 10, givesWay: 19 };
 

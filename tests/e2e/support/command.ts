@@ -15,7 +15,7 @@ export interface CommandOptions {
   readonly input?: string;
   /**
    * Seconds after which the command is killed; its code is then 1.
-   * @default 1200: twice what the longest updates take on two busy cores, less than the timeout of a test
+   * @default 1200: twice what the longest updates take beside another cluster on two cores, less than the timeout of a test
    */
   readonly timeout?: number;
 }

@@ -1,7 +1,8 @@
 #!/bin/sh
 # Creates the cgroup /NODE in every hierarchy and moves process PID to /NODE/system, the cgroup of all node processes
-# except pods. The kubelet creates /NODE/kubepods for pods. The first has four times the usual weight: on a busy machine,
-# pods that start together would otherwise make requests to the API server time out.
+# except pods. The kubelet creates /NODE/kubepods for pods. /NODE and /NODE/system have four times the usual weight. On
+# a busy machine, a node would otherwise get no more than each other session, whatever its `nice`, until probes fail and
+# primaries fail over; and pods that start together would make requests to the API server time out.
 # Usage: cgroups.sh NODE PID (PID in this PID namespace)
 set -eu
 node=$1
@@ -15,7 +16,9 @@ if [ -e /sys/fs/cgroup/cgroup.controllers ]; then
     echo "+$controller" > /sys/fs/cgroup/cgroup.subtree_control
     echo "+$controller" > "/sys/fs/cgroup/$node/cgroup.subtree_control"
   done
-  [ ! -e "/sys/fs/cgroup/$node/system/cpu.weight" ] || echo 400 > "/sys/fs/cgroup/$node/system/cpu.weight"
+  for group in "$node" "$node/system"; do
+    [ ! -e "/sys/fs/cgroup/$group/cpu.weight" ] || echo 400 > "/sys/fs/cgroup/$group/cpu.weight"
+  done
   echo "$pid" > "/sys/fs/cgroup/$node/system/cgroup.procs"
   exit
 fi
@@ -30,7 +33,7 @@ for hierarchy in /sys/fs/cgroup/*/; do
       [ -e "$hierarchy$file" ] || continue
       cat "$hierarchy$file" > "$hierarchy$group/$file"
     done
+    [ ! -e "${hierarchy}cpu.shares" ] || echo 4096 > "$hierarchy$group/cpu.shares"
   done
-  [ ! -e "${hierarchy}cpu.shares" ] || echo 4096 > "$hierarchy$node/system/cpu.shares"
   echo "$pid" > "$hierarchy$node/system/cgroup.procs"
 done

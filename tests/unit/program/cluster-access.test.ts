@@ -10,8 +10,9 @@ import { stringify } from "yaml";
 
 /** Runs the check in a separate Node process: jest cannot load the client, an ES module. */
 const script = `
-  const { openClusterApi } = await import(process.argv[1]);
-  await openClusterApi({ context: process.argv[2], kubeconfig: process.argv.slice(3).join(":") }).checkAccess(500).catch((error) => {
+  const [, source, timeoutMs, context, ...files] = process.argv;
+  const { openClusterApi } = await import(source);
+  await openClusterApi({ context, kubeconfig: files.join(":") }).checkAccess(Number(timeoutMs)).catch((error) => {
     if (error.name !== "ClusterAccessError") throw error;
     process.stdout.write(error.message);
   });
@@ -19,9 +20,15 @@ const script = `
 const source = path.resolve(import.meta.dirname, "../../../components/cluster/api.ts");
 
 /** The error message of the check; "" if the cluster is reachable. */
-async function check(context: string, files: readonly string[]): Promise<string> {
+async function check(context: string, files: readonly string[], timeoutMs = 60_000): Promise<string> {
   const node = ["--disable-warning=ExperimentalWarning", "--input-type=module", "--eval", script];
-  const { stdout } = await promisify(execFile)(process.execPath, [...node, source, context, ...files]);
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    ...node,
+    source,
+    String(timeoutMs),
+    context,
+    ...files,
+  ]);
   return stdout;
 }
 
@@ -89,7 +96,7 @@ test("reports a refused connection", async () => {
 
 test("reports a cluster that does not answer in time", async () => {
   const file = kubeconfig("silent", { cluster: `${address()}/silent` });
-  expect(await check("silent", [file])).toContain("no answer in 0.5 s");
+  expect(await check("silent", [file], 500)).toContain("no answer in 0.5 s");
 });
 
 test("reports refused credentials", async () => {

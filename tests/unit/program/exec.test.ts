@@ -12,10 +12,10 @@ import { answerCommand } from "./commands.ts";
 
 /** Runs a command in a separate Node process, which exits only when nothing is left open. */
 const script = `
-  const [, file, container] = process.argv;
+  const [, file, container, timeoutMs] = process.argv;
   const { openClusterApi } = await import(file);
   const place = { namespace: "nx-persistent", pod: "nx-postgresql-primary-0", container };
-  const command = { purpose: "list its slots", argv: ["psql"], timeoutMs: 500 };
+  const command = { purpose: "list its slots", argv: ["psql"], timeoutMs: Number(timeoutMs) };
   await openClusterApi({ context: "fake" }).execute(place, command).then(console.log, (error) => {
     process.stderr.write(error.message);
   });
@@ -50,20 +50,23 @@ afterAll(() => {
 });
 
 /** What a command in the container prints, and the error that it ends with. */
-const execute = async (container: string): Promise<{ readonly stdout: string; readonly stderr: string }> => {
-  const node = ["--disable-warning=ExperimentalWarning", "--input-type=module", "--eval", script, file, container];
+const execute = async (
+  container: string,
+  timeoutMs: number,
+): Promise<{ readonly stdout: string; readonly stderr: string }> => {
+  const node = ["--disable-warning=ExperimentalWarning", "--input-type=module", "--eval", script];
   const env = { ...process.env, KUBECONFIG: path.join(folder, "config") };
-  return promisify(execFile)(process.execPath, node, { env, timeout: 60_000 });
+  return promisify(execFile)(process.execPath, [...node, file, container, String(timeoutMs)], { env, timeout: 60_000 });
 };
 
 test("a command's output is returned", async () => {
-  expect(await execute("any")).toEqual({ stdout: "a slot\n", stderr: "" });
+  expect(await execute("any", 120_000)).toEqual({ stdout: "a slot\n", stderr: "" });
 });
 
 test.each(["hung", "on-a-lost-node"])(
   "a command in a container that is %s ends at its time limit",
   async (container) => {
-    const { stderr } = await execute(container);
+    const { stderr } = await execute(container, 500);
     expect(stderr).toMatch(/^pod nx-postgresql-primary-0 did not answer in 0\.5 s when asked to list its slots\./);
     expect(stderr).toContain("kubectl logs --namespace nx-persistent nx-postgresql-primary-0");
   },

@@ -66,7 +66,8 @@ export function loginEnvironment({ host, user, password, database: dbname = data
     PGUSER: user,
     PGPASSWORD: password,
     PGDATABASE: dbname,
-    PGCONNECT_TIMEOUT: "5",
+    // With two clusters on two cores, a login has taken more than 5 s.
+    PGCONNECT_TIMEOUT: "15",
   };
   return Object.entries(values).map(([name, value]) => `${name}=${value}`);
 }

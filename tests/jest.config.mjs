@@ -9,7 +9,7 @@ export default {
     ],
   },
   moduleNameMapper: { "^@npmcli/arborist$|/typescript-shim$": "<rootDir>/tests/unused-by-pulumi.ts" },
-  testMatch: ["<rootDir>/tests/unit/**/*.test.ts"],
+  testMatch: ["<rootDir>/tests/{unit,integration}/**/*.test.ts"],
   // Some tests start servers or jest itself, and `npm test` gives them what others leave of a busy machine.
   testTimeout: 300_000,
   // A failed test may leave a process running, for which jest would wait for ever.

@@ -7,7 +7,7 @@ import type { Workload } from "../../components/capacity/workload.ts";
 import { cacheDirectory } from "../../tools/launcher/cache-directory.ts";
 import { checkout } from "../../tools/launcher/versions.ts";
 import { applets } from "../runner/busybox.ts";
-import { metadata } from "../unit/scripts/kafka-metadata.ts";
+import { metadata } from "../integration/scripts/kafka-metadata.ts";
 import { inTurns, type Measurement, seconds, timed } from "./measure.ts";
 
 const rounds = 5;

@@ -89,7 +89,7 @@ describe("deleting the primary's and the replica's pods together", () => {
   });
 });
 
-// tests/unit/scripts/ has the other cases: only a pod shows that the probe ends a server without its slot.
+// tests/integration/scripts/ has the other cases: only a pod shows that the probe ends a server without its slot.
 test("a replica whose slot is gone, and the WAL that it kept, clones the primary again", async () => {
   // the primary does not have this file
   const marker = `${await sql(replica, "show data_directory")}/e2e-marker`;

@@ -3,8 +3,8 @@ import { mkdirSync, symlinkSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { cached } from "../../tools/local/artifacts/cache.ts";
 import { unpack } from "../../tools/local/artifacts/debian.ts";
-import { redisPrograms } from "../unit/scripts/redis-programs.ts";
-import { rcloneFolder, s3Server } from "../unit/scripts/store-programs.ts";
+import { redisPrograms } from "../integration/scripts/redis-programs.ts";
+import { rcloneFolder, s3Server } from "../integration/scripts/store-programs.ts";
 import { runJest } from "./jest.ts";
 import type { Step } from "./step.ts";
 
@@ -12,7 +12,7 @@ import type { Step } from "./step.ts";
 const debian = { suite: "bookworm", packages: ["busybox"] } as const;
 
 /** Tests of the scripts whose images are based on Alpine. PostgreSQL's tests run in the root file system of its image. */
-export const onAlpine = "tests/unit/scripts/(kafka|object-store|redis|userlist)";
+export const onAlpine = "tests/integration/scripts/(kafka|object-store|redis|userlist)";
 
 /** Runs these tests with BusyBox, Alpine's shell and tools. */
 export function busyboxStep(checkout: string, cacheDir: string): Step {

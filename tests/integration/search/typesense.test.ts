@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { Uncertain } from "../../../components/search/worker/errors.ts";
 import { replaceKey } from "../../../components/search/worker/keys.ts";
 import { clientOf, TypesenseIndex } from "../../../components/search/worker/typesense.ts";
-import { declared } from "./model-database.ts";
+import { declared } from "../../unit/search/model-database.ts";
 import { TypesenseNodes } from "../scripts/typesense-nodes.ts";
 
 const nodes = new TypesenseNodes();

@@ -7,6 +7,7 @@ import { installWheels } from "../../../tools/local/artifacts/pip.ts";
 import { sourceDigest } from "../../../tools/local/artifacts/sources.ts";
 import { goCommands, operatorCommands } from "../../../tools/local/images/commands.ts";
 import { rclonePackage } from "../../../tools/local/images/rclone.ts";
+import { customTypesenseServer } from "../../../tools/local/images/typesense.ts";
 import { cacheDirectory } from "../../../tools/launcher/cache-directory.ts";
 
 const cacheDir = cacheDirectory();
@@ -33,8 +34,10 @@ export async function s3Server(): Promise<string> {
   return path.join(home, command.name);
 }
 
-/** The Typesense server of the embedded cluster, which PyPI has in two halves. */
+/** The Typesense server of the embedded cluster: a custom one, or the one that PyPI has in two halves. */
 export async function typesenseServer(): Promise<string> {
+  const custom = customTypesenseServer();
+  if (custom !== undefined) return custom;
   const requirements = "typesense/requirements.txt";
   const build = async (directory: string) => {
     await installWheels(log, requirements, directory);

@@ -102,7 +102,7 @@ const commandsOf = ({ operators, monitoring }: Extras): readonly GoCommand[] => 
 ];
 
 const imagesOf = ({ operators, monitoring, tests }: Extras): readonly Image[] => [
-  ...images,
+  ...images(),
   ...(operators ? operatorImages : []),
   ...(monitoring ? monitoringImages : []),
   ...(tests ? [testClients] : []),

@@ -25,7 +25,7 @@ export interface RootFilesystem {
   readonly conda?: Readonly<Record<string, readonly CondaPackage[]>>;
   /** Version of the file system's Python, for packages with compiled code. @default that of this machine */
   readonly python?: string;
-  /** Copied files and folders: path to name in `tools/local/images`. */
+  /** Copied files and folders: path to name in `tools/local/images`, or to an absolute path on this machine. */
   readonly copies?: Readonly<Record<string, string>>;
   /** Paths to delete from the result of the steps above. */
   readonly removals?: readonly string[];

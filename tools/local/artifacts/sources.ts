@@ -5,9 +5,9 @@ import path from "node:path";
 
 const IMAGES = path.join(import.meta.dirname, "../images");
 
-/** Absolute path of a file or folder in `tools/local/images`. */
+/** Absolute path of a file or folder in `tools/local/images`. An absolute name stays as it is. */
 export function sourcePath(name: string): string {
-  return path.join(IMAGES, name);
+  return path.resolve(IMAGES, name);
 }
 
 /** Sixteen hexadecimal digits over the names, contents and executable bits of files. */

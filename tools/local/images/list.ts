@@ -15,14 +15,14 @@ import { objectStore } from "./object-store.ts";
 export { monitoringImages };
 
 /** Images of every embedded cluster. */
-export const images: readonly Image[] = [
+export const images = (): readonly Image[] => [
   ...clusterImages,
   postgresql,
   pgbouncer,
   redis,
   kafka,
   debezium,
-  typesense,
+  typesense(),
   nodeJs,
 ];
 

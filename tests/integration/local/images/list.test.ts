@@ -7,7 +7,7 @@ import { images as clusterImages, monitoringImages, operatorImages } from "../..
 import { nodeFilesystem } from "../../../../tools/local/images/node.ts";
 import { testClients } from "../../../../tools/local/images/test-clients.ts";
 
-const images = [testClients, ...clusterImages, ...operatorImages, ...monitoringImages];
+const images = [testClients, ...clusterImages(), ...operatorImages, ...monitoringImages];
 const commands = [...goCommands, ...operatorCommands, ...monitoringCommands];
 const filesystems = [{ reference: "node", filesystem: nodeFilesystem }, ...images];
 

@@ -1,11 +1,10 @@
-/** End-to-end tests: started by `npm test`, which gives them a cluster. One file after the other, on one shared stack. */
+/** End-to-end tests: started by `npm test`, which gives them a cluster. */
 import unit from "./jest.config.mjs";
 
 /** @type {import("jest").Config} */
 export default {
   ...unit,
-  testMatch: ["<rootDir>/tests/e2e/*.test.ts"],
-  testSequencer: "<rootDir>/tests/e2e/support/sequencer.mjs",
+  testMatch: ["<rootDir>/tests/e2e/**/*.test.ts"],
   reporters: ["<rootDir>/tests/e2e/support/reporter.mjs"],
   maxWorkers: 1,
   testTimeout: 1_260_000,

@@ -1,4 +1,4 @@
-# Pull requests and main: the core of the tests, end-to-end ones on the embedded cluster included. Every night: everything.
+# Pull requests and main: `npm test`. Every night: each suite, and the default images on kind.
 name: Test
 on:
   pull_request:
@@ -9,17 +9,39 @@ on:
 permissions:
   contents: read
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+env:
+  STRIMZI: https://github.com/strimzi/strimzi-kafka-operator/releases/download/1.0.1
+
 jobs:
+  # The arguments of each `npm test`.
+  runs:
+    runs-on: ubuntu-latest
+    outputs:
+      words: ${{ steps.suites.outputs.words || '[""]' }}
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
+        with:
+          node-version-file: .nvmrc
+      - id: suites
+        if: github.event_name == 'schedule'
+        run: node --print '"words=" + JSON.stringify(require("./tests/suites.ts").suites.map(({ name }) => "e2e " + name))' >> "$GITHUB_OUTPUT"
+
   test:
+    needs: runs
+    strategy:
+      fail-fast: false
+      matrix:
+        words: ${{ fromJSON(needs.runs.outputs.words) }}
     # The embedded cluster runs on Debian, as root, with cgroup v2 of its own.
     runs-on: ubuntu-latest
     container:
       image: debian:12
       options: --privileged --cgroupns=host
-    timeout-minutes: 180
+    timeout-minutes: 90
     steps:
       # What docs/quickstart.md requires.
       - run: |
@@ -27,8 +49,10 @@ jobs:
           apt-get install --yes --no-install-recommends ca-certificates curl git python3-pip
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
-          # The test of upgrades begins with the first release.
+          # The test of upgrades begins with a release.
           fetch-depth: 0
+      # The checkout belongs to the runner's user, and the tests call git as root.
+      - run: git config --system --add safe.directory '*'
       - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
           node-version-file: .nvmrc
@@ -45,13 +69,39 @@ jobs:
             ~/go/pkg/mod
           key: start-${{ hashFiles('tools/local/**', 'tools/launcher/go/**', 'package-lock.json') }}
           restore-keys: start-
-      - run: npm test ${{ github.event_name == 'schedule' && '-- full' || '' }}
+      - run: npm test -- ${{ matrix.words }}
         env:
           # For Strimzi's objects; no package registry has these definitions.
-          BANA_CRDS: https://github.com/strimzi/strimzi-kafka-operator/releases/download/1.0.1/strimzi-crds-1.0.1.yaml
+          BANA_CRDS: ${{ env.STRIMZI }}/strimzi-crds-1.0.1.yaml
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
-          name: logs
+          name: logs-${{ strategy.job-index }}
           path: .state/**/*.log
           include-hidden-files: true
+
+  kind:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        stack: [local, local-production]
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
+        with:
+          node-version-file: .nvmrc
+      # The runner's image has kind and kubectl.
+      - run: kind create cluster --config .github/kind.yaml --wait 5m
+      - if: matrix.stack == 'local-production'
+        name: Kafka on Strimzi, and no backups, since kind has no object store
+        run: |
+          curl -fsSL "$STRIMZI/strimzi-cluster-operator-1.0.1.yaml" --output strimzi.yaml
+          config() { npm run pulumi -- --context kind-kind --stack local-production config "$@"; }
+          config rm objectStore
+          config set-all --path --plaintext postgresql.backup.enabled=false --plaintext postgresql.spread=required \
+            --plaintext kafka.implementation=strimzi --plaintext operators.strimzi.mode=install \
+            --plaintext "operators.strimzi.sha256=$(sha256sum strimzi.yaml | cut -d ' ' -f 1)"
+      - run: npm test -- e2e --context kind-kind --stack ${{ matrix.stack }}

@@ -30,9 +30,9 @@ const chosenCluster = {
 
 /**
  * Writes the rules and tests of each alert of each stack, in files of their own: promtool evaluates all rules of a file in each test.
- * Returns the files with tests, for `promtool test rules`, and their number.
+ * Returns the files with tests, for `promtool test rules`.
  */
-export function writeRuleTests(folder: string): { readonly files: readonly string[]; readonly tests: number } {
+export function writeRuleTests(folder: string): readonly string[] {
   mkdirSync(folder, { recursive: true });
   const write = (name: string, content: unknown) => {
     const file = path.join(folder, name);
@@ -49,12 +49,8 @@ export function writeRuleTests(folder: string): { readonly files: readonly strin
       if (ofAlert.length === 0) return [];
       const rules = groups.flatMap((group) => group.rules).filter((rule) => rule.alert === alert.name);
       const file = write(`${stack}-${alert.name}.yaml`, { groups: [{ name: alert.name, rules }] });
-      const content = ruleTests(file, alert, ofAlert);
-      return [{ file: write(`${stack}-${alert.name}.test.yaml`, content), tests: content.tests.length }];
+      return [write(`${stack}-${alert.name}.test.yaml`, ruleTests(file, alert, ofAlert))];
     });
   });
-  return {
-    files: [parsed, ...written.map(({ file }) => file)],
-    tests: written.reduce((sum, { tests }) => sum + tests, 0),
-  };
+  return [parsed, ...written];
 }

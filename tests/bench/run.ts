@@ -152,12 +152,12 @@ async function measureOn(target: Target, selected: readonly Part[], measurements
 
 /** The running cluster's environment, which from now on is also the session of the end-to-end tests' helpers. */
 async function startedEnvironment(target: Target): Promise<Environment> {
-  const { pid, cluster } = await status({ stateDir: stateDirectory(target.name) });
-  if (pid === undefined || cluster === undefined) throw new Error("the cluster is not running");
+  const { cluster } = await status({ stateDir: stateDirectory(target.name) });
+  if (cluster === undefined) throw new Error("the cluster is not running");
   const environment = await prepare(target, report, { tests: true });
   const { stateDir, configFile } = environment;
   const pulumi = { command: "pulumi", env: pulumiEnvironment(environment) };
-  const session: Session = { cluster, checkout, stateDir, configFile, node: pid, pulumi, mandatoryPolicies: [] };
+  const session: Session = { cluster, checkout, stateDir, configFile, pulumi, emptyAt: 0 };
   const file = join(stateDir, "session.json");
   writeFileSync(file, JSON.stringify(session), { mode: 0o600 });
   process.env[sessionVariable] = file;

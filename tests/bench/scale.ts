@@ -6,7 +6,7 @@ import { nodesNeeded } from "../../components/capacity/placement.ts";
 import type { Workload } from "../../components/capacity/workload.ts";
 import { cacheDirectory } from "../../tools/launcher/cache-directory.ts";
 import { checkout } from "../../tools/launcher/versions.ts";
-import { applets } from "../runner/busybox.ts";
+import { applets } from "../runner/integration.ts";
 import { metadata } from "../integration/scripts/kafka-metadata.ts";
 import { inTurns, type Measurement, seconds, timed } from "./measure.ts";
 

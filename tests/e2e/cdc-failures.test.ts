@@ -1,12 +1,4 @@
-import {
-  application,
-  debezium,
-  loseSlot,
-  removeApplication,
-  type Running,
-  start,
-  startApplication,
-} from "./support/cdc.ts";
+import { debezium, loseSlot, removeApplication, type Running, start, startApplication } from "./support/cdc.ts";
 import { removeClients, startClients } from "./support/clients.ts";
 import { eventually } from "./support/eventually.ts";
 import { IndexedTable } from "./support/indexed-table.ts";
@@ -25,8 +17,6 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   orders.stop();
-  // Otherwise each restart of Typesense in the tests that follow computes for a minute.
-  expect(await application("snapshot")).toEqual([{ success: true }]);
   await Promise.all([removeClients(), removeApplication()]);
 });
 

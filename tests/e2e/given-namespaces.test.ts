@@ -1,9 +1,7 @@
 /** A team that is admin in namespaces which the platform team has made, and may change none of them. With plain Pulumi. */
 import { namespaces } from "../../components/contract/names.ts";
-import { destroyCompletely } from "./support/destroyed.ts";
 import { kubectl } from "./support/kubernetes.ts";
 import { localImages } from "./support/local-images.ts";
-import { state } from "./support/stack.ts";
 import { User } from "./support/user.ts";
 
 const role = "bana-data-layer-preview";
@@ -16,7 +14,6 @@ let user: User;
 let before: string;
 
 beforeAll(async () => {
-  if ((await state()).resources.length > 0) await destroyCompletely();
   user = new User();
   await user.checkOutInstalled();
   await user.createStack("team");

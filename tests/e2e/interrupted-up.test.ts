@@ -1,21 +1,21 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readdirSync, writeFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { debezium } from "./support/cdc.ts";
+import { destroyCompletely } from "./support/destroyed.ts";
 import { eventually } from "./support/eventually.ts";
 import { exec, find, isReady } from "./support/kubernetes.ts";
 import { launch, launchInBackground } from "./support/launcher.ts";
-import { created, type Created } from "./support/objects.ts";
+import { created } from "./support/objects.ts";
 import { primary, replicaStreams } from "./support/postgresql.ts";
 import { killTree } from "./support/processes.ts";
-import { savedValue } from "./support/saved-values.ts";
 import { session } from "./support/session.ts";
-import { configure, pulumi, pulumiCommand, state, unset } from "./support/stack.ts";
+import { configure, pulumi, pulumiCommand, state } from "./support/stack.ts";
 
 test("npm start reaches the same state after it was killed during an update as without interruption", async () => {
-  // the configuration of the stack that it is compared with
-  writeFileSync(session().configFile, savedValue<string>("configuration"));
+  const uninterrupted = await created();
+  await destroyCompletely();
   const first = launchInBackground(["start"]);
   first.stdout.resume();
   const ended = once(first, "close");
@@ -33,7 +33,7 @@ test("npm start reaches the same state after it was killed during an update as w
   expect(backend.filter((file) => file.endsWith(".attrs"))).toEqual([]);
 
   await launch(["start"]);
-  expect(await created()).toEqual(savedValue<Created>("created"));
+  expect(await created()).toEqual(uninterrupted);
   expect((await state()).pendingOperations).toEqual([]);
   await pulumi("preview", "--expect-no-changes");
   await eventually(replicaStreams);
@@ -65,5 +65,5 @@ test("plain Pulumi finishes an update that was killed before Debezium had its co
   await pulumi(...up);
   expect(await inWorker("curl", "--silent", `${connector}/status`)).toContain('"tasks":[{"id":0,"state":"RUNNING"');
   await configure("debezium.passwordVersion.cdc_user", "2");
-  await pulumi(...up).finally(() => unset("debezium.passwordVersion"));
+  await pulumi(...up);
 });

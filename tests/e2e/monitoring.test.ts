@@ -10,14 +10,13 @@ import {
   buildMinutes,
   firing,
   hurryAlerts,
-  removeMonitoring,
   scrapedTargets,
   startMonitoring,
   withoutSeries,
 } from "./support/prometheus.ts";
 import { redisCli, redisPod } from "./support/redis.ts";
 import { settings } from "./support/settings.ts";
-import { configure, unset } from "./support/stack.ts";
+import { configure } from "./support/stack.ts";
 
 const stranger: Client = { namespace: "nx-backend", name: "stranger" };
 
@@ -42,10 +41,6 @@ beforeAll(async () => {
   before = await servers();
   await startMonitoring();
 }, buildMinutes * 60_000);
-afterAll(async () => {
-  await unset("monitoring.discovery");
-  await removeMonitoring();
-});
 
 test("it is switched on without a restart of any server", async () => {
   expect(Object.keys(before).length).toBeGreaterThan(8);

@@ -12,7 +12,7 @@ import { eventually } from "./support/eventually.ts";
 import { isReady, list, type Pod } from "./support/kubernetes.ts";
 import { launch } from "./support/launcher.ts";
 import { replicaStreams } from "./support/postgresql.ts";
-import { session } from "./support/session.ts";
+import { nodeProcess } from "./support/processes.ts";
 import { pulumi } from "./support/stack.ts";
 
 /** The pods of the stores, without those of Jobs. */
@@ -39,7 +39,7 @@ test("npm start restores the stack after a power loss of the node while clients 
   await sleep(2500);
 
   // the first process of the node's pid namespace: the kernel kills all others with it
-  process.kill(session().node, "SIGKILL");
+  process.kill(nodeProcess(), "SIGKILL");
   await writing.ended;
   await launch(["start"]);
 

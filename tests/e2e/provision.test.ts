@@ -1,19 +1,8 @@
-import { readFileSync } from "node:fs";
 import { isReady, list, type Pod } from "./support/kubernetes.ts";
-import { created, objectNames } from "./support/objects.ts";
 import { hosts, passwordOf, primary, replica, replicaStreams } from "./support/postgresql.ts";
-import { saveFirst, saveValue } from "./support/saved-values.ts";
-import { session } from "./support/session.ts";
 import { outputs, planned, pulumi } from "./support/stack.ts";
 
-describe("a stack on an empty cluster", () => {
-  test("comes up", async () => {
-    await saveFirst("objects of the empty cluster", objectNames);
-    await pulumi("up", "--yes", "--skip-preview", ...session().mandatoryPolicies);
-    saveValue("created", await created());
-    saveValue("configuration", readFileSync(session().configFile, "utf8"));
-  });
-
+describe("a new stack", () => {
   test("has all eleven pods Ready, all Jobs completed and a streaming replica when up ends", async () => {
     const pods = await list<Pod>("pods");
     const ours = pods.filter(({ metadata }) => metadata.labels?.["app.kubernetes.io/part-of"] === "bana-data-layer");

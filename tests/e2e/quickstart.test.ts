@@ -2,12 +2,10 @@
 import { mkdirSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { succeed } from "./support/command.ts";
-import { destroyCompletely } from "./support/destroyed.ts";
 import { kubectl } from "./support/kubernetes.ts";
 import { localImages } from "./support/local-images.ts";
 import { commandsOf, splitAt } from "./support/page.ts";
 import { session } from "./support/session.ts";
-import { state } from "./support/stack.ts";
 import { User } from "./support/user.ts";
 
 const quickstart = (title: string) => commandsOf("docs/quickstart.md", title, { "kind-kind": context });
@@ -18,7 +16,6 @@ const generations = () =>
   kubectl(["get", "statefulsets,deployments", "--all-namespaces", "--output=jsonpath={.items[*].metadata.generation}"]);
 
 beforeAll(async () => {
-  if ((await state()).resources.length > 0) await destroyCompletely();
   ({ context } = session().cluster);
   user = new User();
   await user.checkOutInstalled();

@@ -1,87 +1,61 @@
-import { readdirSync } from "node:fs";
-import { basename, resolve } from "node:path";
+/** What the words after `npm test --` select. */
 import { UsageError } from "../../tools/launcher/terminal/usage-error.ts";
-import { coreTests } from "../core.ts";
+import { policyTests, type Suite, suites } from "../suites.ts";
 
-const groups = ["lint", "unit", "e2e"] as const;
-/** The word for everything. */
+export const tiers = ["lint", "unit", "linters", "integration", "e2e"] as const;
+export type Tier = (typeof tiers)[number];
+
 const full = "full";
-const help = "See: npm test -- --help";
-/** The name that selects the policy pack's tests. */
-const policies = "policies";
-/** The name that selects the tests of the production layer. */
 const production = "production";
+const help = "See: npm test -- --help";
 
 /** What one run of `npm test` consists of. */
-export interface Parts {
-  readonly lint: boolean;
-  readonly unit: boolean;
-  /** Undefined for no end-to-end tests. */
-  readonly e2e?: Choice;
-}
-
-/** The end-to-end tests to run: names of test files without their suffix. */
 export interface Choice {
-  /** Tests of stack `local`; undefined for none. */
-  readonly local?: readonly string[];
-  /** Whether to run the policy pack's tests, on the cluster of stack `local`. */
-  readonly policies: boolean;
-  /** Tests of the production layer; undefined for none. */
-  readonly production?: readonly string[];
+  readonly tiers: readonly Tier[];
+  /** The suites of tier `e2e`, with only their selected files. */
+  readonly suites: readonly Suite[];
 }
 
 /**
- * The words after `npm test --` say what to run; without any, the core.
- *
- * @param only text in the names of the tests to run, for which `words` must choose end-to-end tests by name
+ * @param only text in the names of the tests to run, for which `words` must select end-to-end tests by name
  * @throws UsageError for a word that has no meaning
  */
-export function partsOf(words: readonly string[], only?: string): Parts {
+export function choiceOf(words: readonly string[], only?: string): Choice {
   if (only !== undefined && (only === "" || words.length < 2 || words[0] !== "e2e"))
     throw new UsageError(`-t chooses among end-to-end tests of some files: npm test -- e2e NAME... -t TEXT. ${help}`);
-  if (words.length === 0) return { lint: true, unit: true, e2e: core() };
-  if (words.length === 1 && words[0] === full) return { lint: true, unit: true, e2e: choiceOf([]) };
-  const [lint, unit, e2e] = groups.map((group) => words.includes(group));
-  const names = words.filter((word) => !groups.some((group) => group === word));
+  if (words.length === 0) return { tiers, suites: suitesOf(["core", production, "provision"]) };
+  if (words.length === 1 && words[0] === full) return { tiers, suites };
+  const named = tiers.filter((tier) => words.includes(tier));
+  const names = words.filter((word) => !tiers.some((tier) => tier === word));
   if (names.includes(full)) throw new UsageError(`"${full}" runs everything, and goes with no other word. ${help}`);
-  if (names.length > 0 && e2e !== true)
-    throw new UsageError(`"${names.join(" ")}" is not a part of the tests: ${[full, ...groups].join(", ")}. ${help}`);
-  return { lint: lint === true, unit: unit === true, ...(e2e === true && { e2e: choiceOf(names) }) };
+  if (named.includes("e2e")) return { tiers: named, suites: names.length === 0 ? suites : suitesOf(names) };
+  if (names.length === 0) return { tiers: named, suites: [] };
+  throw new UsageError(`"${names.join(" ")}" is not a part of the tests: ${[full, ...tiers].join(", ")}. ${help}`);
 }
 
-function core(): Choice {
-  const inProduction = coreTests.filter((name) => name.startsWith(`${production}/`));
-  return {
-    local: coreTests.filter((name) => !inProduction.includes(name)),
-    policies: false,
-    production: inProduction.map((name) => basename(name)),
-  };
-}
-
-/**
- * The tests that the words after `npm test -- e2e` choose: "production" and parts of its files' names, or parts of the names
- * of the files of stack `local` and "policies"; without words, all tests.
- *
- * @throws UsageError for a word that is in no file name
- */
-export function choiceOf(words: readonly string[]): Choice {
-  const ofProduction = `tests/e2e/${production}`;
-  if (words.length === 0) return { local: filesOf("tests/e2e"), policies: true, production: filesOf(ofProduction) };
-  if (words.includes(production)) {
-    const parts = words.filter((word) => word !== production);
-    return { policies: false, production: filesOf(ofProduction, parts) };
+/** Names of suites select all their files. Other words are parts of file names: of `production/` if that is among them. */
+function suitesOf(words: readonly string[]): readonly Suite[] {
+  const inProduction = words.includes(production);
+  const folder = inProduction ? `tests/e2e/${production}` : "tests/e2e";
+  const parts = words.filter((word) => word !== production && !suites.some(({ name }) => name === word));
+  const candidates = suites.flatMap(({ files }) => files).filter((file) => file.includes("/") === inProduction);
+  const matches = (part: string) => (file: string) =>
+    file === policyTests
+      ? part === policyTests
+      : part !== "" && `/${baseOf(file)}.test.ts`.includes(part.replace(folder, ""));
+  const unknown = parts.find((part) => !candidates.some(matches(part)));
+  if (unknown !== undefined) {
+    const [files, names] = [candidates.map(baseOf).sort(), suites.map(({ name }) => name)];
+    throw new UsageError(`${folder} has no "${unknown}": ${files.join(", ")}.\nSuites: ${names.join(", ")}. ${help}`);
   }
-  const parts = words.filter((word) => word !== policies);
-  return { ...(parts.length > 0 && { local: filesOf("tests/e2e", parts) }), policies: parts.length < words.length };
+  const selected =
+    inProduction && parts.length === 0 ? candidates : parts.flatMap((part) => candidates.filter(matches(part)));
+  return suites
+    .map((suite) => ({
+      ...suite,
+      files: suite.files.filter((file) => words.includes(suite.name) || selected.includes(file)),
+    }))
+    .filter(({ files }) => files.length > 0);
 }
 
-/** Names of the folder's test files that have one of the parts in their name or path; of all files without parts. */
-function filesOf(folder: string, parts: readonly string[] = []): readonly string[] {
-  const suffix = ".test.ts";
-  const files = readdirSync(resolve(import.meta.dirname, "../..", folder)).filter((file) => file.endsWith(suffix));
-  const has = (file: string, part: string): boolean => `/${file}`.includes(part.replace(folder, ""));
-  const names = files.map((file) => basename(file, suffix)).sort();
-  const unknown = parts.find((part) => !files.some((file) => has(file, part)));
-  if (unknown !== undefined) throw new UsageError(`${folder} has no "${unknown}": ${names.join(", ")}. ${help}`);
-  return parts.length === 0 ? names : names.filter((name) => parts.some((part) => has(name + suffix, part)));
-}
+const baseOf = (file: string): string => file.replace(`${production}/`, "");

@@ -26,6 +26,8 @@ export interface JestOptions extends RunOptions {
   readonly args?: readonly string[];
   /** Runs only the tests that have this text in their names. */
   readonly only?: string;
+  /** A command that runs jest, which it gets as its last arguments. */
+  readonly wrapper?: readonly string[];
 }
 
 /** The only tests that may be skipped: they need definitions that no package registry has. */
@@ -33,36 +35,26 @@ const mayBeSkipped = /\bBANA_CRDS\b/;
 
 /**
  * Runs jest and counts its tests. Whatever keeps tests from running counts as a failure: a file that fails to load, a
- * missing report, a test that is skipped without need, a text that no test has in its name.
+ * missing report, a test that is skipped without need.
  */
 export async function runJest(options: JestOptions): Promise<Outcome> {
-  const { only } = options;
-  const { report, code } = await reportOf(options, only === undefined ? [] : [`--testNamePattern=${escaped(only)}`]);
-  if (report === undefined)
-    return { passed: 0, failed: 1, skipped: 0, shown: ["jest did not write a report", ...tail(options.log)] };
-  return outcomeOf(report, code, options);
-}
-
-/** Names of the tests that would run. */
-export async function testNames(options: JestOptions): Promise<string[]> {
-  // a pattern that matches no test name
-  const { report } = await reportOf(options, ["--testNamePattern=^$"]);
-  return report === undefined ? [] : skippedTests(report);
+  const { cwd, config, log, only, wrapper = [] } = options;
+  const file = `${log}.json`;
+  rmSync(file, { force: true });
+  const [program = "", ...args] = [
+    ...wrapper,
+    ...[process.execPath, join(cwd, "node_modules", "jest", "bin", "jest.js")],
+    ...["--config", config, "--json", `--outputFile=${file}`],
+    ...(only === undefined ? [] : [`--testNamePattern=${escaped(only)}`]),
+    ...(options.args ?? []),
+  ];
+  const code = await run(program, args, options);
+  if (!existsSync(file))
+    return { passed: 0, failed: 1, skipped: 0, shown: ["jest did not write a report", ...tail(log)] };
+  return outcomeOf(JSON.parse(readFileSync(file, "utf8")) as JestReport, code, options);
 }
 
 const escaped = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-
-async function reportOf(
-  options: JestOptions,
-  more: readonly string[],
-): Promise<{ readonly report?: JestReport; readonly code: number }> {
-  const file = `${options.log}.json`;
-  rmSync(file, { force: true });
-  const jest = join(options.cwd, "node_modules", "jest", "bin", "jest.js");
-  const args = [jest, "--config", options.config, "--json", `--outputFile=${file}`, ...more, ...(options.args ?? [])];
-  const code = await run(process.execPath, args, options);
-  return existsSync(file) ? { report: JSON.parse(readFileSync(file, "utf8")) as JestReport, code } : { code };
-}
 
 function outcomeOf(report: JestReport, code: number, { cwd, echo, only }: JestOptions): Outcome {
   const messages = report.testResults.filter((file) => file.message !== "").map((file) => file.message);
@@ -74,8 +66,6 @@ function outcomeOf(report: JestReport, code: number, { cwd, echo, only }: JestOp
   const problems = needless.map((name) => `skipped, which only tests that need BANA_CRDS may be: ${name}`);
   // jest also fails without a failed test, for example if it finds no test file
   if (failed === 0 && code !== 0) problems.push(`jest exited with code ${code}`);
-  else if (only !== undefined && failed + report.numPassedTests === 0)
-    problems.push(`no test has "${only}" in its name`);
   return {
     passed: report.numPassedTests,
     failed: failed + problems.length,

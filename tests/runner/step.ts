@@ -1,7 +1,8 @@
 import { spawn } from "node:child_process";
 import { createWriteStream, readFileSync } from "node:fs";
-import { setPriority } from "node:os";
+import { join } from "node:path";
 import { finished } from "node:stream/promises";
+import type { Problem } from "../../tools/local/preflight.ts";
 
 /** How long something ran. */
 export interface Duration {
@@ -16,8 +17,6 @@ export interface Outcome {
   readonly skipped: number;
   /** Lines shown below the step: failures and names of skipped tests. */
   readonly shown: readonly string[];
-  /** What nobody may miss: repeated at the end of the whole run. */
-  readonly atEnd?: string;
   /** Time of each test file; missing if the step is a single check. */
   readonly files?: readonly Duration[];
 }
@@ -25,9 +24,14 @@ export interface Outcome {
 /** A step of `npm test`, shown as one line of its report. */
 export interface Step {
   readonly name: string;
+  /** Why this machine cannot run the step. */
+  readonly problems?: readonly Problem[];
   /** Runs the step and writes its detailed output to the file `log`. */
   run(log: string): Promise<Outcome>;
 }
+
+/** Runs a step and reports it. Resolves with whether it passed. */
+export type Perform = (step: Step) => Promise<boolean>;
 
 /** Options of {@link run}. */
 export interface RunOptions {
@@ -39,6 +43,8 @@ export interface RunOptions {
   readonly echo?: boolean;
   /** Lets the other programs of the tests have the processor first. @default false */
   readonly givesWay?: boolean;
+  /** Also runs after an interruption. @default false */
+  readonly cleansUp?: boolean;
 }
 
 /**
@@ -50,16 +56,17 @@ const PRIORITY = { tests: 10, givesWay: 19 };
 /** Aborted when the user interrupts the tests: kills running commands and prevents further steps. */
 export const interruption = new AbortController();
 
-/** Runs a command and returns its exit code, or 1 if a signal killed it. */
+/** Runs a command and returns its exit code. Processes that it leaves behind are killed. */
 export async function run(command: string, args: readonly string[], options: RunOptions): Promise<number> {
+  const signal = options.cleansUp === true ? undefined : interruption.signal;
+  signal?.throwIfAborted();
   const log = createWriteStream(options.log);
-  const child = spawn(command, args, {
+  const nice = ["nice", "-n", String(options.givesWay === true ? PRIORITY.givesWay : PRIORITY.tests)];
+  const child = spawn("bash", [join(import.meta.dirname, "process-group.sh"), ...nice, command, ...args], {
     cwd: options.cwd,
     env: options.env ?? process.env,
-    stdio: ["ignore", "pipe", "pipe"],
-    signal: interruption.signal,
+    signal,
   });
-  if (child.pid !== undefined) setPriority(child.pid, options.givesWay === true ? PRIORITY.givesWay : PRIORITY.tests);
   for (const stream of [child.stdout, child.stderr]) {
     stream.pipe(log, { end: false });
     if (options.echo === true) stream.pipe(process.stdout, { end: false });
@@ -86,14 +93,25 @@ export function commandStep(name: string, command: string, args: readonly string
   };
 }
 
+export const passed: Outcome = { passed: 1, failed: 0, skipped: 0, shown: [] };
+
+export const failed = (...shown: readonly string[]): Outcome => ({ passed: 0, failed: 1, skipped: 0, shown });
+
 /** Outcome of a single check with its output in `log`. */
-export function verdict(passed: boolean, log: string): Outcome {
-  return passed
-    ? { passed: 1, failed: 0, skipped: 0, shown: [] }
-    : { passed: 0, failed: 1, skipped: 0, shown: tail(log) };
-}
+export const verdict = (hasPassed: boolean, log: string): Outcome => (hasPassed ? passed : failed(...tail(log)));
 
 /** The last lines of a log. */
 export function tail(log: string, lines = 60): string[] {
   return readFileSync(log, "utf8").trimEnd().split("\n").slice(-lines);
+}
+
+export function sumOf(outcomes: readonly Outcome[]): Required<Outcome> {
+  const count = (field: "passed" | "failed" | "skipped") => outcomes.reduce((sum, each) => sum + each[field], 0);
+  return {
+    passed: count("passed"),
+    failed: count("failed"),
+    skipped: count("skipped"),
+    shown: outcomes.flatMap(({ shown }) => shown),
+    files: outcomes.flatMap(({ files = [] }) => files),
+  };
 }

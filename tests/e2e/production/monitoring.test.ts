@@ -1,17 +1,9 @@
 import { alertsOf } from "../../../components/monitoring/alerts/rules.ts";
 import { targets } from "../../../components/monitoring/targets.ts";
 import { eventually } from "../support/eventually.ts";
-import {
-  buildMinutes,
-  firing,
-  removeMonitoring,
-  scrapedTargets,
-  startMonitoring,
-  withoutSeries,
-} from "../support/prometheus.ts";
+import { buildMinutes, firing, scrapedTargets, startMonitoring, withoutSeries } from "../support/prometheus.ts";
 import { backUp } from "../support/production/backup-jobs.ts";
-import { sql } from "../support/production/cluster.ts";
-import { declareShop, removeShop, runExample } from "../support/search.ts";
+import { declareShop, runExample } from "../support/search.ts";
 import { settings } from "../support/settings.ts";
 
 beforeAll(async () => {
@@ -21,10 +13,6 @@ beforeAll(async () => {
   await runExample();
   await startMonitoring();
 }, buildMinutes * 60_000);
-afterAll(async () => {
-  await removeShop(sql);
-  await removeMonitoring();
-});
 
 test("Prometheus reads every target through the network policies", async () => {
   const expected = targets(await settings()).map(({ name }) => `nx-${name}`);

@@ -1,17 +1,8 @@
 import { eventually } from "../support/eventually.ts";
 import { isReady, list, type Pod } from "../support/kubernetes.ts";
-import { objectNames } from "../support/objects.ts";
-import { saveFirst } from "../support/saved-values.ts";
-import { session } from "../support/session.ts";
 import { planned, pulumi } from "../support/stack.ts";
 
-describe("the production layer on an empty cluster", () => {
-  test("comes up", async () => {
-    await saveFirst("objects of the empty cluster", objectNames);
-    // the outputs would crowd the cause of a failure out of its message
-    await pulumi("up", "--yes", "--skip-preview", "--suppress-outputs", ...session().mandatoryPolicies);
-  });
-
+describe("a new production layer", () => {
   // An active Pooler may have a pod that is not ready yet.
   test("has all pods Ready and all Jobs completed soon after up ends", async () => {
     await eventually(

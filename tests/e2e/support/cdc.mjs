@@ -5,7 +5,6 @@
 //   index TOPIC COLLECTION   like follow, and applies the events to a Typesense collection
 //   search COLLECTION WORD   prints the documents that match
 //   count COLLECTION         prints the number of documents
-//   snapshot                 has Typesense write a snapshot: a restart repeats only the changes since the last one
 //   topics                   prints the partitions and replicas of every topic
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -166,11 +165,6 @@ async function count(collection) {
   print({ documents });
 }
 
-async function snapshot() {
-  const [result] = await typesense("POST", "/operations/snapshot?snapshot_path=/tmp/snapshot");
-  print(result);
-}
-
 async function topics() {
   const admin = new Admin(kafka);
   const metadata = await admin.metadata({ topics: await admin.listTopics() });
@@ -180,6 +174,6 @@ async function topics() {
 }
 
 const [command, ...args] = process.argv.slice(2);
-await { change, follow, index, search, count, snapshot, topics }[command](...args);
+await { change, follow, index, search, count, topics }[command](...args);
 // A pipe takes only 64 kB at once.
 process.stdout.write("", () => process.exit());

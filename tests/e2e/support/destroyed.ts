@@ -1,16 +1,15 @@
 import { eventually } from "./eventually.ts";
 import { objectNames } from "./objects.ts";
-import { savedValue } from "./saved-values.ts";
+import { session } from "./session.ts";
 import { pulumi, state } from "./stack.ts";
 
 /** Destroys the stack as docs/operations.md says, and checks that neither the cluster nor the state has anything left of it. */
 export async function destroyCompletely(): Promise<void> {
   await pulumi("destroy", "--run-program", "--yes", "--skip-preview");
-  const before = new Set(savedValue<string[]>("objects of the empty cluster"));
   // A volume is deleted some time after its claim.
   await eventually(
     async () => {
-      expect((await objectNames()).filter((name) => !before.has(name))).toEqual([]);
+      expect(await objectNames(session().emptyAt)).toEqual([]);
     },
     { timeout: 180 },
   );

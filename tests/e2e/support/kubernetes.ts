@@ -57,7 +57,8 @@ export interface Pod extends KubernetesObject {
 /** The kubectl command line for the tests' cluster, independent of the user's current context. */
 export function kubectlCommand(args: readonly string[]): { command: string; args: string[] } {
   const { kubectl, kubeconfig, context } = session().cluster;
-  return { command: kubectl, args: ["--kubeconfig", kubeconfig, "--context", context, ...args] };
+  // The option --kubeconfig takes no list of files.
+  return { command: "env", args: [`KUBECONFIG=${kubeconfig}`, kubectl, "--context", context, ...args] };
 }
 
 /** Runs kubectl against the tests' cluster; throws when it fails. */

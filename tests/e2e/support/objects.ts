@@ -15,10 +15,12 @@ function nameOf({ kind, metadata: { namespace, name } }: KubernetesObject): stri
   return `${kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`;
 }
 
-/** Names of all objects of the cluster, as `Kind namespace/name`, except those in `kube-` namespaces. */
-export async function objectNames(): Promise<string[]> {
+/** Names of the cluster's objects that were created after a time, as `Kind namespace/name`, except those in `kube-` namespaces. */
+export async function objectNames(after = 0): Promise<string[]> {
   return (await objects())
-    .filter(({ metadata }) => !metadata.namespace?.startsWith("kube-"))
+    .filter(
+      ({ metadata }) => !metadata.namespace?.startsWith("kube-") && Date.parse(metadata.creationTimestamp) > after,
+    )
     .map(nameOf)
     .sort();
 }

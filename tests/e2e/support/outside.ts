@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { succeed } from "./command.ts";
 import { connectFrom, end } from "./network-namespace.ts";
 import type { Verdict } from "./probe.ts";
-import { session } from "./session.ts";
+import { nodeProcess } from "./processes.ts";
 
 /** Documentation addresses (RFC 5737): network policies treat them as public, and no real host has them. */
 const network = { node: "203.0.113.1", outside: "203.0.113.2", prefix: 30 };
@@ -25,7 +25,7 @@ export interface OutsideHost {
  * leaves this machine.
  */
 export async function addOutsideHost(ports: readonly number[], others: readonly string[] = []): Promise<OutsideHost> {
-  const { node } = session();
+  const node = nodeProcess();
   // the node's `ip` command, since the machine may have none; it looks at the processes of the node's /proc
   const ip = async (namespace: string, ...args: string[]): Promise<string> =>
     succeed("nsenter", [`--target=${node}`, "--mount", "--pid", `--net=${namespace}`, "--", "ip", ...args]);

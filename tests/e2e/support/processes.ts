@@ -1,5 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
+import { findNode } from "../../../tools/local/node/lifecycle.ts";
 import { get, type Named, type Pod } from "./kubernetes.ts";
+import { session } from "./session.ts";
 
 /**
  * A process as this machine sees it. The cluster's processes run in nested pid namespaces, but are visible from
@@ -63,4 +65,11 @@ export function killTree(pid: number): void {
       if ((error as NodeJS.ErrnoException).code !== "ESRCH") throw error;
     }
   }
+}
+
+/** Process id of the node's first process in this machine's pid namespace. */
+export function nodeProcess(): number {
+  const pid = findNode(session().stateDir);
+  if (pid === undefined) throw new Error("the embedded cluster is not running");
+  return pid;
 }

@@ -1,10 +1,7 @@
-import { rmSync } from "node:fs";
-import { join } from "node:path";
 import { panels, type Shown } from "../../../tools/pages/dashboards.ts";
 import { read } from "./api-server.ts";
 import { kubectl, type KubernetesObject, list } from "./kubernetes.ts";
 import { launch } from "./launcher.ts";
-import { session } from "./session.ts";
 
 /** The embedded cluster's Prometheus, through the API server. */
 const proxy = "/api/v1/namespaces/monitoring/services/prometheus-operated:web/proxy/api/v1";
@@ -65,7 +62,7 @@ interface Rules extends KubernetesObject {
 }
 
 /**
- * Lets the alerts fire after half a minute, until the next `npm start`. promtool tests how long each of them waits: here the stores'
+ * Lets the alerts fire at once, until the next `npm start`. promtool tests how long each of them waits: here the stores'
  * own metrics count.
  */
 export async function hurryAlerts(): Promise<void> {
@@ -75,22 +72,8 @@ export async function hurryAlerts(): Promise<void> {
   const { name, namespace = "" } = rules.metadata;
   const groups = rules.spec.groups.map((group) => ({
     ...group,
-    rules: group.rules.map((rule) => ({ ...rule, for: "30s" })),
+    rules: group.rules.map((rule) => ({ ...rule, for: "0s" })),
   }));
   const patch = ["--type=merge", `--patch=${JSON.stringify({ spec: { groups } })}`];
   await kubectl(["patch", "prometheusrules.monitoring.coreos.com", name, "--namespace", namespace, ...patch]);
-}
-
-/** Takes Prometheus and the exporters away, with everything that the cluster got for them. */
-export async function removeMonitoring(): Promise<void> {
-  const { stateDir } = session();
-  for (const record of ["pulumi/monitoring", "monitoring"]) rmSync(join(stateDir, record), { recursive: true });
-  await launch(["start"]);
-  const definitions = (await kubectl(["get", "crd", "--output=jsonpath={.items[*].metadata.name}"])).split(" ");
-  const ours = definitions.filter((name) => name.endsWith(".monitoring.coreos.com"));
-  await kubectl(["delete", "crd", ...ours]);
-  await kubectl(["delete", "namespace", "monitoring"]);
-  for (const kind of ["clusterrole", "clusterrolebinding"]) {
-    await kubectl(["delete", kind, "bana:prometheus", "bana:kube-state-metrics", "prometheus-operator"]);
-  }
 }

@@ -3,7 +3,6 @@ import { basename } from "node:path";
 /** Prints every end-to-end test when it ends, with its duration and failures. */
 export default class Reporter {
   onTestCaseResult(file, test) {
-    // two suites may run side by side
     const name = basename(file.path, ".test.ts");
     const seconds = ((test.duration ?? 0) / 1000).toFixed(1).padStart(7);
     const verdict = { passed: "ok", failed: "FAILED" }[test.status] ?? "skipped";

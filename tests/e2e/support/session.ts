@@ -5,16 +5,14 @@ export interface Session {
   readonly cluster: { readonly kubeconfig: string; readonly context: string; readonly kubectl: string };
   /** The program's checkout, the working directory of Pulumi. */
   readonly checkout: string;
-  /** Process id of the node's first process in this machine's pid namespace. */
-  readonly node: number;
+  /** When the cluster was ready and still empty, in milliseconds since 1970. */
+  readonly emptyAt: number;
   /** State directory of the cluster and the stack. */
   readonly stateDir: string;
   /** Stack configuration that the tests may change. */
   readonly configFile: string;
   /** Pulumi's command and complete environment: backend, passphrase, stack, kubeconfig, plugins. */
   readonly pulumi: { readonly command: string; readonly env: NodeJS.ProcessEnv };
-  /** Options of `npm start` that make the policy pack mandatory. */
-  readonly mandatoryPolicies: readonly string[];
 }
 
 /** Environment variable that names the file with the {@link Session}. */

@@ -1,6 +1,6 @@
 import { succeed } from "./command.ts";
 import { get, type Named, type Pod } from "./kubernetes.ts";
-import { session } from "./session.ts";
+import { nodeProcess } from "./processes.ts";
 
 /**
  * Drops all packets from and to a pod, without any reply, as when its machine is lost or the network is cut: its peers'
@@ -9,7 +9,7 @@ import { session } from "./session.ts";
 export async function silence(pod: Named): Promise<() => Promise<void>> {
   const { podIP } = (await get<Pod>("pod", pod)).status;
   if (podIP === undefined) throw new Error(`pod ${pod.name} has no address`);
-  const { node } = session();
+  const node = nodeProcess();
   // The node's iptables, since the machine may have none. The first chain sees packets before they are routed or translated.
   const change = async (action: "--insert" | "--delete"): Promise<void> => {
     for (const end of ["--source", "--destination"]) {

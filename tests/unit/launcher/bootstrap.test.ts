@@ -61,7 +61,8 @@ test("a first start says its time and all that is missing before it installs any
     });
   const { status, stdout, stderr } = start();
   expect(stdout).toMatch(/^The first start .* \d+ minutes .*\nIt installs Go, Java, Maven from conda-forge .*\n$/);
-  expect(stderr).toMatch(/Not on PATH: apt-get, .*pip3/);
+  // On another system than Debian, that is the only problem.
+  expect(stderr).toMatch(/Not on PATH: apt-get, .*pip3|Use Debian 12/);
   expect(status).toBe(1);
   expect(start("--context", "kind").stdout).toMatch(/^Installing dependencies/);
 });

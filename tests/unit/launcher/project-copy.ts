@@ -7,6 +7,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  realpathSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -19,7 +20,7 @@ const excluded = ["node_modules", "tests", ".git", ".state", "docs"];
 
 export class ProjectCopy {
   /** Has the copy, and what its commands use in place of the user's files. */
-  readonly folder = mkdtempSync(path.join(tmpdir(), "project-"));
+  readonly folder = realpathSync(mkdtempSync(path.join(tmpdir(), "project-")));
   readonly #copy = path.join(this.folder, "copy");
 
   constructor() {

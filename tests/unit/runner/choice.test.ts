@@ -1,74 +1,59 @@
-import { readFileSync } from "node:fs";
-import { resolve } from "node:path";
-import { coreTests } from "../../core.ts";
-import { choiceOf, partsOf } from "../../runner/choice.ts";
+import { choiceOf, tiers } from "../../runner/choice.ts";
+import { suites } from "../../suites.ts";
 
-test("without words lint, unit tests and exactly the core's end-to-end tests run", () => {
-  const { lint, unit, e2e } = partsOf([]);
-  expect({ lint, unit, policies: e2e?.policies }).toEqual({ lint: true, unit: true, policies: false });
-  const production = (e2e?.production ?? []).map((name) => `production/${name}`);
-  expect([...(e2e?.local ?? []), ...production]).toEqual(coreTests);
-  expect(production).toEqual(["production/provision"]);
+/** The files that words select, by suite. */
+const selected = (...words: string[]) =>
+  Object.fromEntries(choiceOf(words).suites.map(({ name, files }) => [name, files]));
+
+test("without words: every tier, the core suite and the start of a production layer", () => {
+  expect(choiceOf([]).tiers).toEqual(tiers);
+  expect(selected()).toEqual({ ...selected("e2e", "core"), "production-install": ["production/provision"] });
 });
 
-test("the core has only files that exist", () => {
-  const { local = [], production = [] } = choiceOf([]);
-  const files = [...local, ...production.map((name) => `production/${name}`)];
-  expect(coreTests.filter((name) => !files.includes(name))).toEqual([]);
+test("full runs everything, tiers can be combined, and e2e alone has all suites", () => {
+  expect(choiceOf(["full"])).toEqual({ tiers, suites });
+  expect(choiceOf(["lint", "unit"])).toEqual({ tiers: ["lint", "unit"], suites: [] });
+  expect(choiceOf(["e2e"])).toEqual({ tiers: ["e2e"], suites });
 });
 
-test("full runs everything", () => {
-  const { lint, unit, e2e } = partsOf(["full"]);
-  expect({ lint, unit, e2e }).toEqual({ lint: true, unit: true, e2e: choiceOf([]) });
-  expect(e2e?.local).toEqual(expect.arrayContaining(["provision", "redis", "redis-replicas"]));
-  expect(e2e?.production).toEqual(expect.arrayContaining(["provision", "postgresql-failover"]));
-  expect(e2e?.policies).toBe(true);
-});
-
-test("groups can be combined, and e2e alone has all end-to-end tests", () => {
-  expect(partsOf(["lint", "unit"])).toEqual({ lint: true, unit: true });
-  expect(partsOf(["e2e"])).toEqual({ lint: false, unit: false, e2e: choiceOf([]) });
+test.each(suites)("$name selects that suite, and nothing else", (suite) => {
+  expect(choiceOf(["e2e", suite.name]).suites).toEqual([suite]);
 });
 
 test.each([
   [["full", "lint"], "runs everything"],
-  [["redis"], '"redis" is not a part of the tests: full, lint, unit, e2e'],
-  [["e2e", "promotoin"], 'tests/e2e has no "promotoin": '],
+  [["redis"], '"redis" is not a part of the tests: full, lint, unit, linters, integration, e2e'],
+  [["e2e", ""], 'tests/e2e has no "": '],
   [["e2e", "redis", "promotoin"], 'tests/e2e has no "promotoin": '],
-  [["e2e", "policies", "promotoin"], 'tests/e2e has no "promotoin": '],
-  [["e2e", "failover"], 'tests/e2e has no "failover": '],
+  [["e2e", "failover"], "Suites: core, "],
   [["e2e", "production", "promotion"], 'tests/e2e/production has no "promotion": '],
 ])("%j is refused", (words, message) => {
-  expect(() => partsOf(words)).toThrow(message);
+  expect(() => choiceOf(words)).toThrow(message);
 });
 
 test("a text in the names of tests needs the names of end-to-end tests' files", () => {
-  expect(partsOf(["e2e", "pooler"], "idle")).toEqual(partsOf(["e2e", "pooler"]));
+  expect(choiceOf(["e2e", "pooler"], "idle")).toEqual(choiceOf(["e2e", "pooler"]));
   for (const words of [[], ["full"], ["unit"], ["e2e"], ["unit", "e2e"]])
-    expect(() => partsOf(words, "idle")).toThrow("npm test -- e2e NAME... -t TEXT");
-  expect(() => partsOf(["e2e", "pooler"], "")).toThrow("npm test -- e2e NAME... -t TEXT");
+    expect(() => choiceOf(words, "idle")).toThrow("npm test -- e2e NAME... -t TEXT");
+  expect(() => choiceOf(["e2e", "pooler"], "")).toThrow("npm test -- e2e NAME... -t TEXT");
 });
 
-test("parts of file names choose among the tests of stack local, and policies those of the policy pack", () => {
-  expect(choiceOf(["redis", "pooler"])).toEqual({
-    local: ["postgresql-pooler", "redis", "redis-replicas"],
-    policies: false,
+test("parts of file names select files, each in its suite", () => {
+  expect(selected("e2e", "redis", "pooler")).toEqual({
+    core: ["redis"],
+    "local-postgresql": ["postgresql-pooler"],
+    "local-volumes": ["redis-replicas"],
   });
-  expect(choiceOf(["/redis.test"])).toEqual({ local: ["redis"], policies: false });
-  expect(choiceOf(["tests/e2e/redis.test.ts"])).toEqual({ local: ["redis"], policies: false });
-  expect(choiceOf(["policies"])).toEqual({ policies: true });
-  expect(choiceOf(["policies", "pooler"])).toEqual({ local: ["postgresql-pooler"], policies: true });
+  expect(selected("e2e", "/redis.test")).toEqual({ core: ["redis"] });
+  expect(selected("e2e", "tests/e2e/redis.test.ts")).toEqual({ core: ["redis"] });
+  expect(selected("e2e", "policies")).toEqual({ "policy-pack": ["policies"] });
+  expect(selected("e2e", "ci")).toEqual({ "local-clients": ["ci", "recipes"] });
 });
 
-test("production chooses its tests only, all or the named ones", () => {
-  expect(choiceOf(["production"])).toEqual({ policies: false, production: choiceOf([]).production });
-  expect(choiceOf(["production", "failover"])).toEqual({ policies: false, production: ["postgresql-failover"] });
-});
-
-test("CONTRIBUTING.md names tests that exist", () => {
-  const page = readFileSync(resolve(__dirname, "../../../CONTRIBUTING.md"), "utf8");
-  const [, table = ""] = /\| `npm test -- e2e \.\.\.` +\|\n(.*?)\n\n/s.exec(page) ?? [];
-  const commands = table.split("\n").flatMap((line) => line.split("|")[2]?.match(/(?<=`)[a-z][a-z -]*(?=`)/g) ?? []);
-  expect(commands.length).toBeGreaterThan(10);
-  for (const command of commands) expect(() => choiceOf(command.split(" "))).not.toThrow();
+test("production selects among the files of its folder, all or the named ones", () => {
+  const all = suites.flatMap(({ files }) => files).filter((file) => file.startsWith("production/"));
+  expect(Object.values(selected("e2e", "production")).flat()).toEqual(all);
+  expect(selected("e2e", "production", "failover")).toEqual({
+    "production-failover": ["production/postgresql-failover"],
+  });
 });

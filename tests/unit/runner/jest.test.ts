@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { runJest, testNames } from "../../runner/jest.ts";
+import { runJest } from "../../runner/jest.ts";
 import type { Outcome } from "../../runner/step.ts";
 
 const checkout = resolve(__dirname, "..", "..", "..");
@@ -50,9 +50,8 @@ describe("with a text", () => {
     expect(await runIn(files, "(no) row")).toMatchObject({ passed: 1, failed: 0, skipped: 0, shown: [] });
   });
 
-  test("fails if no test has it", async () => {
-    const shown = ['no test has "another" in its name'];
-    expect(await runIn(files, "another")).toMatchObject({ passed: 0, failed: 1, skipped: 0, shown });
+  test("runs nothing in a file without it", async () => {
+    expect(await runIn(files, "another")).toMatchObject({ passed: 0, failed: 0, skipped: 0 });
   });
 });
 
@@ -66,9 +65,4 @@ test("counts a file that fails to load as a failure", async () => {
 
 test("fails if there are no tests", async () => {
   expect(await runIn({})).toMatchObject({ passed: 0, failed: 1 });
-});
-
-test("lists the names of tests without running them", async () => {
-  await runIn({ "one.test.cjs": "describe('a', () => test('b', () => { throw new Error('must not run'); }));" });
-  expect(await testNames({ cwd: project, config: "jest.config.cjs", log: join(project, "log") })).toEqual(["a b"]);
 });

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, rename, rm } from "node:fs/promises";
 import path from "node:path";
+import { isOnPath } from "./requirements.cjs";
 
 /** Inputs of a build: any JSON value that determines the artifact's content. */
 export type Inputs = string | number | boolean | null | readonly Inputs[] | { readonly [key: string]: Inputs };
@@ -67,6 +68,8 @@ interface LockOptions {
 
 /** Runs `work` while holding the lock file `lock`. If the process is killed, the lock is released. */
 export async function withLock<T>(lock: string, work: () => Promise<T>, options: LockOptions = {}): Promise<T> {
+  // macOS has no flock. Builds and clusters require it, so only downloads go without a lock.
+  if (!isOnPath("flock")) return work();
   const { mode = "exclusive", onWait } = options;
   await mkdir(path.dirname(lock), { recursive: true });
   // The flock process exits, and the kernel releases its lock, when our end of the pipe closes, even after SIGKILL.

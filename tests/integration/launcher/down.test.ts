@@ -1,6 +1,6 @@
 import { existsSync, renameSync } from "node:fs";
 import path from "node:path";
-import { ProjectCopy } from "./project-copy.ts";
+import { ProjectCopy } from "../../unit/launcher/project-copy.ts";
 
 let copy: ProjectCopy;
 

@@ -1,3 +1,4 @@
+/** Tier `integration`: scripts and clients against real servers on this machine, without a cluster. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, symlinkSync } from "node:fs";
 import { delimiter, join } from "node:path";
@@ -6,32 +7,37 @@ import { unpack } from "../../tools/local/artifacts/debian.ts";
 import { redisPrograms } from "../integration/scripts/redis-programs.ts";
 import { rcloneFolder, s3Server } from "../integration/scripts/store-programs.ts";
 import { runJest } from "./jest.ts";
+import { inPidNamespace, serverProblems } from "./machine.ts";
 import type { Step } from "./step.ts";
 
 /** The oldest Debian release that the tests run on; its programs also run on later ones. */
 const debian = { suite: "bookworm", packages: ["busybox"] } as const;
 
 /** Tests of the scripts whose images are based on Alpine. PostgreSQL's tests run in the root file system of its image. */
-export const onAlpine = "tests/integration/scripts/(kafka|object-store|redis|userlist)";
+const onAlpine = "tests/integration/scripts/(kafka|object-store|redis|userlist)";
 
-/** Runs these tests with BusyBox, Alpine's shell and tools. */
-export function busyboxStep(checkout: string, cacheDir: string): Step {
-  return {
-    name: "unit tests of scripts under BusyBox",
-    run: async (log) => {
-      // Built first: the builds need the machine's own tools, which BusyBox would hide from the tests.
-      await Promise.all([redisPrograms(), rcloneFolder(), s3Server()]);
-      const env = { ...process.env, PATH: (await applets(cacheDir, log)) + delimiter + (process.env["PATH"] ?? "") };
-      return runJest({
-        cwd: checkout,
-        config: "tests/jest.config.mjs",
-        args: [onAlpine],
-        env,
-        log,
-        givesWay: true,
-      });
+export function integrationSteps(checkout: string, cacheDir: string): readonly Step[] {
+  const problems = serverProblems();
+  // As the namespace's first process, the shell reaps the children of killed servers.
+  const wrapper = [...inPidNamespace, "/bin/sh", "-c", '"$@"; exit', "init"];
+  const jest = { cwd: checkout, config: "tests/jest.config.mjs", wrapper, givesWay: true };
+  return [
+    {
+      name: "integration tests",
+      problems,
+      run: (log) => runJest({ ...jest, log, args: ["tests/integration/", `--testPathIgnorePatterns=${onAlpine}`] }),
     },
-  };
+    {
+      name: "integration tests under BusyBox",
+      problems,
+      run: async (log) => {
+        // Built first: the builds need the machine's own tools, which BusyBox would hide from the tests.
+        await Promise.all([redisPrograms(), rcloneFolder(), s3Server()]);
+        const path = (await applets(cacheDir, log)) + delimiter + (process.env["PATH"] ?? "");
+        return runJest({ ...jest, log, args: [onAlpine], wrapper: [...wrapper, "env", `PATH=${path}`] });
+      },
+    },
+  ];
 }
 
 /** A cached folder with a link to BusyBox for each applet. */

@@ -1,0 +1,153 @@
+/** The end-to-end suites. Each gets a new cluster, needs no other suite, and must take at most 25 minutes on two cores. */
+
+export interface Suite {
+  /** For `npm test -- e2e NAME`. It is no part of a file's name, since such a word selects files. */
+  readonly name: string;
+  readonly stack: "local" | "local-production";
+  /** Whether the tests start on an empty cluster. Otherwise the stack is up before the first one. @default false */
+  readonly startsEmpty?: boolean;
+  /** Files of `tests/e2e/`, in the order in which they run: those that do not undo their changes come last. */
+  readonly files: readonly string[];
+  /** Run the suite after a change in one of these folders or files. */
+  readonly covers: readonly string[];
+}
+
+/** Stands for all files of `policies/tests/e2e/`, which have their own jest configuration. */
+export const policyTests = "policies";
+
+const production = (...files: readonly string[]) => files.map((file) => `production/${file}`);
+
+export const suites: readonly Suite[] = [
+  {
+    name: "core",
+    stack: "local",
+    files: [
+      "provision",
+      "cdc",
+      "context",
+      "drift",
+      "flows",
+      "password-rotation",
+      "postgresql-data-path",
+      "redis",
+      "typesense",
+      "destroy",
+    ],
+    covers: ["components", "tools"],
+  },
+  {
+    name: "local-postgresql",
+    stack: "local",
+    files: ["postgresql-failures", "postgresql-lost-server", "postgresql-pooler", "postgresql-promotion"],
+    covers: ["components/postgresql/statefulset", "docs/pooling.md"],
+  },
+  {
+    name: "local-cdc",
+    stack: "local",
+    files: ["cdc-health", "cdc-events", "cdc-failures"],
+    covers: ["components/debezium", "docs/events.md"],
+  },
+  {
+    name: "local-clients",
+    stack: "local",
+    files: ["ci", "clients-page", "connect", "read-only", "recipes", "userland", "kafka"],
+    covers: [
+      "components/kafka",
+      "components/preflight",
+      "tools/launcher/connect",
+      "tools/local/images",
+      "docs/clients.md",
+      "docs/operations.md",
+    ],
+  },
+  {
+    name: "local-search",
+    stack: "local",
+    files: ["search", "monitoring"],
+    covers: ["components/search", "components/monitoring", "docs/search.md"],
+  },
+  {
+    name: "local-volumes",
+    stack: "local",
+    files: ["lost-volumes", "storage", "power-loss", "redis-replicas", "typesense-nodes"],
+    covers: ["components/redis", "components/typesense", "components/kubernetes/volume-claims.ts", "tools/local"],
+  },
+  {
+    name: "local-updates",
+    stack: "local",
+    files: ["interrupted-up", "refused-pods", "wrong-image"],
+    covers: ["components/kubernetes", "tools/launcher/pulumi"],
+  },
+  {
+    name: "install",
+    stack: "local",
+    startsEmpty: true,
+    files: ["production/own-configuration", "quickstart", "given-namespaces", "own-cluster"],
+    covers: ["components/preflight", "tools/package", "tests/runner/context.ts", "docs/quickstart.md"],
+  },
+  {
+    name: "migrate",
+    stack: "local",
+    startsEmpty: true,
+    files: ["upgrade", "hand-made"],
+    covers: ["components/ownership", "components/cluster", "docs/install.md", "docs/existing-layer.md"],
+  },
+  {
+    name: "policy-pack",
+    stack: "local",
+    startsEmpty: true,
+    files: [policyTests, "package"],
+    covers: ["policies", "template", "tools/package"],
+  },
+  {
+    name: "production-install",
+    stack: "local-production",
+    files: production(
+      "provision",
+      "operators",
+      "custom-resources",
+      "flows",
+      "ownership",
+      "postgresql-logins",
+      "wrong-cluster",
+      "destroy",
+    ),
+    covers: ["components/operators", "components/network", "components/ownership", "components/kafka/strimzi"],
+  },
+  {
+    name: "production-recovery",
+    stack: "local-production",
+    files: production("postgresql-backup", "postgresql-recovery"),
+    covers: ["components/postgresql/cloudnative-pg", "components/object-store", "tools/launcher/backups"],
+  },
+  {
+    name: "production-failover",
+    stack: "local-production",
+    files: production(
+      "postgresql-rotation",
+      "postgresql-volumes",
+      "debezium",
+      "postgresql-switchover",
+      "postgresql-failover",
+    ),
+    covers: ["components/postgresql/cloudnative-pg", "components/debezium"],
+  },
+  {
+    name: "production-redis",
+    stack: "local-production",
+    files: [...production("redis-backup", "redis", "silent-loss"), "round-trip"],
+    covers: ["components/redis", "components/object-store", "tools/launcher/restore", "docs/clients.md"],
+  },
+  {
+    name: "production-typesense",
+    stack: "local-production",
+    files: production("typesense-backup", "typesense", "typesense-nodes"),
+    covers: ["components/typesense", "tools/launcher/restore"],
+  },
+  {
+    name: "production-search",
+    stack: "local-production",
+    files: production("search", "monitoring"),
+    covers: ["components/search", "components/monitoring"],
+  },
+];

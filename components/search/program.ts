@@ -10,7 +10,7 @@ export const programFile = "worker.js.br";
 
 /** Bundles and compresses the sources in a checkout's `components/search`. */
 export function bundle(folder: string): Buffer {
-  // Only a checkout has it, and only stacks with search wait for it.
+  // Only stacks with search wait for it to load.
   const { buildSync } = createRequire(import.meta.url)("esbuild") as typeof Esbuild;
   const { outputFiles } = buildSync({
     entryPoints: [path.join(folder, "worker/main.ts")],

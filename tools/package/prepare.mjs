@@ -20,7 +20,7 @@ async function build() {
   await writeWorkerProgram();
 }
 
-/** The package has the search workers' program ready, and so depends neither on its libraries nor on a bundler. */
+/** The package has the search workers' program ready: it has no TypeScript sources to bundle. */
 async function writeWorkerProgram() {
   const { bundle, programFile } = await import("../../dist/components/search/program.js");
   await writeFile(join(dist, "components", "search", programFile), bundle(join(root, "components", "search")));

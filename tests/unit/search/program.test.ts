@@ -1,6 +1,6 @@
 import { describe, expect, test } from "@jest/globals";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { InvalidSettings, readSettings } from "../../../components/settings/index.ts";
@@ -73,6 +73,17 @@ describe("a preview", () => {
       Number(/is below (\d+)/.exec(problemsOf(collections, { postgresql: { maxConnections: 20 } }).join())?.[1]);
     expect(needed({ products }) - needed({})).toBe(7);
   });
+});
+
+test("`npm ci --omit=dev` installs what a preview bundles the workers' program with", () => {
+  const root = path.resolve(import.meta.dirname, "../../..");
+  const read = (...names: readonly string[]) => readFileSync(path.join(root, ...names), "utf8");
+  const imported = readdirSync(path.join(root, "components/search"), { recursive: true, encoding: "utf8" })
+    .filter((file) => file.endsWith(".ts"))
+    .flatMap((file) => read("components/search", file).match(/(?<= from ")(?!node:|\.|@pulumi)[^"]+/g) ?? []);
+  const { dependencies } = JSON.parse(read("package.json")) as { dependencies: object };
+  expect(imported).toContain("esbuild");
+  expect(imported.filter((name) => !(name in dependencies))).toEqual([]);
 });
 
 describe("stack production with a collection", () => {

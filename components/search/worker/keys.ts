@@ -19,6 +19,10 @@ const actions = [
   ...["documents:import", "documents:delete", "documents:export", "documents:get"],
   ...["aliases:get", "aliases:upsert", "metrics.json:list"],
   ...["synonyms:list", "synonyms:upsert", "overrides:list", "overrides:upsert"],
+  // From version 26 on, reading a collection's lists counts as `get`.
+  ...["synonyms:get", "overrides:get"],
+  // From version 30 on, a collection names its sets of synonyms and curations.
+  "collections:update",
 ];
 
 async function findLeader(nodes: readonly string[], adminKey: string): Promise<string> {

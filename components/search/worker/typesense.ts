@@ -1,9 +1,9 @@
 /** The requests to Typesense. They go to the leader, which has every write that it has confirmed. */
 import { Agent } from "node:http";
-import { createInterface } from "node:readline";
 import { Client, Errors } from "typesense";
 import { stateCollection, type Config, type Declaration } from "./config.ts";
 import { explain, Uncertain, within } from "./errors.ts";
+import { documentsIn } from "./exported.ts";
 import type { Document, Index, Refused } from "./parts.ts";
 
 /** What a worker needs to write. */
@@ -26,6 +26,7 @@ export const clientOf = (url: string, apiKey: string, seconds: number, httpAgent
   });
 
 const timeout = 60;
+const exportPage = { ids: 500, bytes: 4_000_000 };
 /** A URL has at most 4000 characters. */
 const longest = { id: 1000, filter: 3500 };
 const isTooLong = (id: string) => encodeURIComponent(id).length > longest.id;
@@ -124,10 +125,20 @@ export class TypesenseIndex implements Index {
 
   async copyTuning(alias: string, collection: string): Promise<void> {
     const [from, to] = [this.#client.collections(alias), this.#client.collections(collection)];
-    for (const { id, ...synonym } of (await ifFound(from.synonyms().retrieve()))?.synonyms ?? []) {
+    const present = await ifFound(from.retrieve());
+    if (!present) return;
+    const { synonym_sets, curation_sets } = present;
+    // Version 30 has sets, which collections share, in place of the lists below.
+    if (synonym_sets || curation_sets) {
+      await ask(to.update({ synonym_sets, curation_sets }));
+      return;
+    }
+    for (const { id, ...synonym } of (await ask(from.synonyms().retrieve())).synonyms) {
       await ask(to.synonyms().upsert(id, synonym));
     }
-    for (const { id, ...override } of (await ifFound(from.overrides().retrieve()))?.overrides ?? []) {
+    for (const { id, ...override } of (await ask(from.overrides().retrieve())).overrides) {
+      // Typesense lists this default of `filter_by`, but refuses it beside `replace_query`.
+      if (override.replace_query !== undefined && override.remove_matched_tokens) delete override.remove_matched_tokens;
       await ask(to.overrides().upsert(id, override));
     }
   }
@@ -174,16 +185,16 @@ export class TypesenseIndex implements Index {
   }
 
   async *ids(collection: string): AsyncGenerator<readonly string[]> {
-    const input = await ask(this.#documents(collection).exportStream({ include_fields: "id" }));
-    try {
-      const page: string[] = [];
-      for await (const line of createInterface({ input })) {
-        if (line !== "" && page.push((JSON.parse(line) as { id: string }).id) === 500) yield page.splice(0);
-      }
-      yield page;
-    } finally {
-      input.destroy();
+    // Whole documents: with `include_fields`, versions 27 to 30 end the export at one that was deleted meanwhile.
+    const page: string[] = [];
+    let bytes = 0;
+    for await (const { id, json } of documentsIn(await ask(this.#documents(collection).exportStream()))) {
+      bytes += json.length;
+      if (page.push(id) < exportPage.ids && bytes < exportPage.bytes) continue;
+      yield page.splice(0);
+      bytes = 0;
     }
+    yield page;
   }
 
   async isOnAllNodes(collection: string): Promise<boolean> {

@@ -120,6 +120,12 @@ test("synonyms and curations come along from the collection of the alias", async
     .collections("products")
     .overrides()
     .upsert("top", { rule: { query: "lamp", match: "exact" }, includes: [{ id: "1", position: 1 }] });
+  const replacing = { rule: { query: "cheap", match: "exact" as const }, filter_by: "name:a", replace_query: "lamp" };
+  await admin.collections("products").overrides().upsert("default", replacing);
+  await admin
+    .collections("products")
+    .overrides()
+    .upsert("explicit", { ...replacing, remove_matched_tokens: false });
   await index.create(name(4), declared.schema);
   await index.copyTuning("products", name(4));
   await index.point("products", name(4));

@@ -1,94 +1,177 @@
-/** Debezium's topics. Nobody joins a group or commits offsets: each copy has its own positions, in Typesense. */
-import { Consumer, findErrorBy, type SASLOptions } from "@platformatic/kafka";
+/**
+ * Debezium's topics, for all collections together: one request for metadata, and one fetch at a time from each broker. Nobody
+ * joins a group or commits offsets: each copy has its own positions, in Typesense.
+ */
+import { setTimeout as pause } from "node:timers/promises";
 import { heartbeatTopic } from "../../contract/topics.ts";
-import type { Config, Login } from "./config.ts";
+import type { Brokers, Fetched, Metadata, Partition, Wanted } from "./brokers.ts";
 import type { ColumnName } from "./description.ts";
-import type { Log, Positions, Reader } from "./parts.ts";
-import { TopicReader, type Topic } from "./reader.ts";
+import { explain } from "./errors.ts";
+import { changeOf } from "./events.ts";
+import type { Change, Log, Positions } from "./parts.ts";
+import { keyOf, TopicReader, type Watched } from "./reader.ts";
 
-/** How long it is believed which topics there are, and which brokers lead them. */
-const freshFor = 2000;
+/** Milliseconds. `least` lets events gather between two fetches. */
+const pauses = { metadata: 1000, fetch: 500, least: 20, failed: 500, repeatedError: 60_000 };
 
-export class Topics implements Log {
-  readonly #config: Config["kafka"];
-  readonly #login: Login;
-  readonly #wake: () => void;
+function partitionsOf(watched: Watched, metadata: Metadata): Partition[] | Error {
+  const found = [...watched.keys()].flatMap<Partition | Error>((topic) => metadata.get(topic) ?? []);
+  return found.find((each) => each instanceof Error) ?? (found as Partition[]);
+}
+
+/** Readers that watch the same columns share the parsed events. */
+function deliver(fetched: Fetched, readers: readonly TopicReader[]): void {
+  const parsed = new Map<string, readonly (Change | undefined)[]>();
+  const changesOf = (watched: readonly ColumnName[]) => {
+    const [key, table] = [JSON.stringify(watched), watched[0]?.table ?? ""];
+    const changes = parsed.get(key) ?? fetched.records.map(({ value }) => changeOf(String(value), table, watched));
+    parsed.set(key, changes);
+    return changes;
+  };
+  for (const reader of readers) reader.receive(fetched, changesOf);
+}
+
+/** What the readers need of one partition. */
+interface Demand {
+  readonly partition: Wanted;
+  readonly offsets: Set<number>;
+  readonly readers: TopicReader[];
+}
+
+export class Topics {
+  readonly #brokers: Brokers;
+  readonly #prefix: string;
   readonly #tell: (line: string) => void;
-  /** For everything but fetches, behind which it would wait. */
-  readonly #client: Consumer;
+  readonly #readers = new Set<TopicReader>();
+  /** The brokers that are being fetched from. */
+  readonly #polled = new Set<number>();
+  /** By partition, when it is tried again: Kafka does not wait for the others in a fetch with an error. */
+  readonly #retryAt = new Map<string, number>();
+  readonly #toldAt = new Map<string, number>();
+  #isWatching = false;
 
-  /** @param wake called when a reader has news */
-  constructor(config: Config["kafka"], login: Login, wake: () => void, tell: (line: string) => void) {
-    this.#config = config;
-    this.#login = login;
-    this.#wake = wake;
+  constructor(brokers: Brokers, topicPrefix: string, tell: (line: string) => void) {
+    this.#brokers = brokers;
+    this.#prefix = topicPrefix;
     this.#tell = tell;
-    this.#client = this.#connect();
   }
 
-  close(): Promise<void> {
-    return this.#client.close(true);
+  close(): Promise<unknown> {
+    this.#readers.clear();
+    return this.#brokers.close();
   }
 
-  async recent(watched: readonly ColumnName[]): Promise<Positions> {
-    const found = await this.#find(watched);
-    if (found.length === 0) return {};
-    const topics = found.map(({ name }) => name);
-    const ends = await this.#client.listOffsets({ topics });
-    const starts = await this.#client.listOffsets({ topics, timestamp: BigInt(Date.now() - 60_000) });
-    const offsetsOf = (topic: string) =>
-      (ends.get(topic) ?? []).map((end, partition) => {
-        // -1 without an event since then.
-        const start = starts.get(topic)?.[partition] ?? -1n;
-        return Number(start < 0n ? end : start);
-      });
-    return Object.fromEntries(found.map(({ name, id }) => [name, { id, offsets: offsetsOf(name) }]));
+  /** @param wake called when a reader of this log has news */
+  logFor(wake: () => void): Log {
+    return {
+      recent: (columns) => this.#recent(this.#watched(columns)),
+      read: (columns, from) => {
+        const reader = new TopicReader(this.#watched(columns), from, wake);
+        this.#readers.add(reader);
+        if (!this.#isWatching) void this.#watch();
+        return { take: () => reader.take(), close: () => void this.#readers.delete(reader) };
+      },
+    };
   }
 
-  read(watched: readonly ColumnName[], from: Positions): Reader {
-    const find = () => this.#find(watched);
-    return new TopicReader({ client: this.#connect(), find, freshFor, from, wake: this.#wake, tell: this.#tell });
+  #watched(columns: readonly ColumnName[]): Watched {
+    const ofTable = (name: string) =>
+      [`${this.#prefix}.${name}`, columns.filter(({ table }) => table === name)] as const;
+    return new Map([[heartbeatTopic(this.#prefix), []], ...columns.map(({ table }) => ofTable(table))]);
   }
 
-  #connect(): Consumer {
-    const { brokers, mechanism } = this.#config;
-    const client = new Consumer({
-      clientId: "nx-search-worker",
-      // Required by the library.
-      groupId: "unused",
-      bootstrapBrokers: [...brokers],
-      sasl: { mechanism: mechanism as SASLOptions["mechanism"], ...this.#login },
-      autocreateTopics: false,
-      connectTimeout: 3000,
-      requestTimeout: 10_000,
-      // A second try belongs to the broker that leads then.
-      retries: 0,
-    });
-    client.on("error", (error: Error) => this.#tell(`Kafka: ${error.message}`));
-    return client;
+  async #recent(watched: Watched): Promise<Positions> {
+    const partitions = partitionsOf(watched, await this.#brokers.metadata([...watched.keys()]));
+    if (partitions instanceof Error) throw partitions;
+    const time = Date.now() - 60_000;
+    const positions: Record<string, { id: string; offsets: number[] }> = {};
+    for (const partition of partitions) {
+      const { offsets } = (positions[partition.topic] ??= { id: partition.topicId, offsets: [] });
+      offsets.push(await this.#brokers.offsetAt(partition, time));
+    }
+    return positions;
   }
 
-  /** The topics of the tables and of the heartbeat. That of a table exists from its first event on. */
-  async #find(watched: readonly ColumnName[]): Promise<Topic[]> {
-    const { topicPrefix } = this.#config;
-    const wanted = [
-      { name: heartbeatTopic(topicPrefix), watched: [] },
-      ...[...new Set(watched.map(({ table }) => table))].map((table) => ({
-        name: `${topicPrefix}.${table}`,
-        watched: watched.filter((each) => each.table === table),
-      })),
-    ];
-    // One request for each: an unknown topic fails the whole of it.
-    const found = wanted.map(async (topic) => {
-      try {
-        const { topics } = await this.#client.metadata({ topics: [topic.name], forceUpdate: true });
-        const { id, partitions = [] } = topics.get(topic.name) ?? {};
-        return id === undefined ? [] : [{ ...topic, id, leaders: partitions.map(({ leader }) => leader) }];
-      } catch (error) {
-        if (findErrorBy(error as Error, "apiId", "UNKNOWN_TOPIC_OR_PARTITION")) return [];
-        throw error;
+  /** Finds new topics, partitions and leaders while there are readers. */
+  async #watch(): Promise<void> {
+    for (this.#isWatching = true; this.#readers.size > 0; await pause(pauses.metadata)) {
+      await this.#assign([...this.#readers]).catch((error: unknown) => this.#complain(error));
+    }
+    this.#isWatching = false;
+  }
+
+  async #assign(readers: readonly TopicReader[]): Promise<void> {
+    const metadata = await this.#brokers.metadata([...new Set(readers.flatMap(({ watched }) => [...watched.keys()]))]);
+    const leaders = new Set<number>();
+    for (const reader of readers) {
+      const partitions = partitionsOf(reader.watched, metadata);
+      if (partitions instanceof Error) {
+        this.#complain(partitions);
+        continue;
       }
-    });
-    return (await Promise.all(found)).flat();
+      reader.assign(partitions);
+      for (const { leader } of partitions) leaders.add(leader);
+    }
+    for (const leader of leaders) if (!this.#polled.has(leader)) void this.#poll(leader);
+  }
+
+  /** Each broker has its own loop: one that is lost holds up only its partitions. */
+  async #poll(broker: number): Promise<void> {
+    this.#polled.add(broker);
+    for (let round = 0; this.#readers.size > 0; round++) {
+      const started = Date.now();
+      try {
+        if (await this.#fetch(broker, round)) await pause(Math.max(0, started + pauses.least - Date.now()));
+      } catch (error) {
+        this.#complain(error);
+        await pause(pauses.failed);
+      }
+    }
+    this.#polled.delete(broker);
+  }
+
+  /** Resolves with whether the broker has nothing more. */
+  async #fetch(broker: number, round: number): Promise<boolean> {
+    const demands = this.#demands(broker);
+    if (demands.size === 0) return true;
+    const all = [...demands.values()];
+    // Only the first partition with events is sure to get some, and a request has one offset for each. So both take turns: the
+    // offsets with every round, the partitions at random, lest the two keep step.
+    const first = Math.floor(Math.random() * all.length);
+    const wanted = [...all.slice(first), ...all.slice(0, first)].map(({ partition, offsets }) => ({
+      ...partition,
+      offset: [...offsets][round % offsets.size] ?? 0,
+    }));
+    const areTogether = all.every(({ offsets }) => offsets.size === 1);
+    const answers = await this.#brokers.fetch(broker, wanted, areTogether ? pauses.fetch : 1);
+    for (const fetched of answers) {
+      deliver(fetched, demands.get(keyOf(fetched))?.readers ?? []);
+      if (fetched.error === undefined || fetched.error === "OFFSET_OUT_OF_RANGE") continue;
+      this.#retryAt.set(keyOf(fetched), Date.now() + pauses.failed);
+      this.#complain(`${fetched.topic}: ${fetched.error}`);
+    }
+    return areTogether && answers.every(({ next, end }) => next >= end);
+  }
+
+  #demands(broker: number): Map<string, Demand> {
+    const demands = new Map<string, Demand>();
+    for (const reader of this.#readers) {
+      for (const partition of reader.wanted(broker)) {
+        const key = keyOf(partition);
+        if (Date.now() < (this.#retryAt.get(key) ?? 0)) continue;
+        const demand: Demand = demands.get(key) ?? { partition, offsets: new Set(), readers: [] };
+        demand.offsets.add(partition.offset);
+        demand.readers.push(reader);
+        demands.set(key, demand);
+      }
+    }
+    return demands;
+  }
+
+  #complain(error: unknown): void {
+    const line = `Kafka: ${explain(error)}`;
+    if (this.#readers.size === 0 || Date.now() < (this.#toldAt.get(line) ?? 0) + pauses.repeatedError) return;
+    this.#toldAt.set(line, Date.now());
+    this.#tell(line);
   }
 }

@@ -1,144 +1,85 @@
-/** Fetches events from given positions, from each broker on its own: one that is lost holds up only its partitions. */
-import { findErrorBy, type Consumer, type fetchV17 } from "@platformatic/kafka";
+/** The positions of one copy in its topics, and the events that it has not taken yet. */
+import type { Fetched, Partition, Wanted } from "./brokers.ts";
 import type { ColumnName } from "./description.ts";
-import { explain } from "./errors.ts";
-import { changeOf } from "./events.ts";
-import type { Batch, Change, Positions, Reader } from "./parts.ts";
+import type { Batch, Change, Positions } from "./parts.ts";
 
-export interface Topic {
-  readonly name: string;
-  readonly id: string;
-  /** The broker of each partition. */
-  readonly leaders: readonly number[];
-  /** Columns of its table; none for the heartbeat. */
-  readonly watched: readonly ColumnName[];
-}
+/** With more, events wait in Kafka: a copy that is held up costs no memory. */
+const maxChanges = 2000;
 
-export interface TopicReaderArgs {
-  /** Its own: Kafka answers the requests of a connection one after the other. */
-  readonly client: Consumer;
-  readonly find: () => Promise<readonly Topic[]>;
-  /** Milliseconds between two calls of `find`. */
-  readonly freshFor: number;
-  readonly from: Positions;
-  readonly wake: () => void;
-  readonly tell: (line: string) => void;
-}
+/** By topic, the watched columns of its table; none for the heartbeat. */
+export type Watched = ReadonlyMap<string, readonly ColumnName[]>;
 
-/** Of one answer, compressed: a few thousand events. A larger event comes alone. */
-const maxBytes = 128 * 1024;
-const controlBatch = 0x20;
+export const keyOf = ({ topicId, index }: Partition): string => `${topicId} ${index}`;
 
-export class TopicReader implements Reader {
-  readonly #args: TopicReaderArgs;
+export class TopicReader {
+  readonly watched: Watched;
+  readonly #wake: () => void;
   readonly #positions: Record<string, { readonly id: string; readonly offsets: number[] }>;
-  /** What each broker has last answered. */
-  readonly #answers = new Map<number, { readonly at: number; readonly isAtEnd: boolean }>();
-  /** The brokers that are being asked, and `topics`. */
-  readonly #asked = new Set<number | "topics">();
-  #topics: readonly Topic[] = [];
+  /** What Kafka has last said of each partition. */
+  readonly #answers = new Map<string, { readonly at: number; readonly isAtEnd: boolean }>();
+  #partitions: readonly Partition[] = [];
   #foundAt = 0;
   #changes: Change[] = [];
   #heartbeatAt: number | undefined;
   #isLost = false;
-  #isClosed = false;
-  #lastError = "";
 
-  constructor(args: TopicReaderArgs) {
-    this.#args = args;
-    this.#positions = structuredClone(args.from) as Record<string, { id: string; offsets: number[] }>;
+  /** @param wake called when there is something to take */
+  constructor(watched: Watched, from: Positions, wake: () => void) {
+    this.watched = watched;
+    this.#wake = wake;
+    this.#positions = structuredClone(from) as Record<string, { id: string; offsets: number[] }>;
   }
 
   take(): Batch {
-    const brokers = [...new Set(this.#topics.flatMap(({ leaders }) => leaders))];
-    const answers = brokers.map((broker) => this.#answers.get(broker));
-    const batch = {
-      changes: this.#changes,
+    const answers = this.#partitions.map((partition) => this.#answers.get(keyOf(partition)));
+    return {
+      changes: this.#changes.splice(0),
       positions: structuredClone(this.#positions),
       isAtEnd: this.#foundAt > 0 && answers.every((answer) => answer?.isAtEnd),
       isLost: this.#isLost,
       heardAt: Math.min(this.#foundAt, ...answers.map((answer) => answer?.at ?? 0)),
       heartbeatAt: this.#heartbeatAt,
     };
-    this.#changes = [];
-    if (Date.now() - this.#foundAt >= this.#args.freshFor) this.#ask("topics", () => this.#find());
-    for (const broker of brokers) this.#ask(broker, () => this.#fetch(broker));
-    return batch;
   }
 
-  close(): void {
-    this.#isClosed = true;
-    this.#args.client.close(true).catch(() => undefined);
-  }
-
-  /** Starts a request unless it is on its way. A failed one is repeated after a pause: brokers restart, and leaders change. */
-  #ask(whom: number | "topics", request: () => Promise<void>): void {
-    if (this.#asked.has(whom)) return;
-    this.#asked.add(whom);
-    const done = () => {
-      this.#asked.delete(whom);
-      this.#args.wake();
-    };
-    request().then(done, (error: Error) => {
-      if (this.#isClosed) return;
-      if (findErrorBy(error, "apiId", "OFFSET_OUT_OF_RANGE")) this.#isLost = true;
-      else if (explain(error) !== this.#lastError) this.#args.tell(`Kafka: ${explain(error)}`);
-      this.#lastError = explain(error);
-      setTimeout(done, 500);
-    });
-  }
-
-  async #find(): Promise<void> {
-    const topics = await this.#args.find();
-    for (const { name, id, leaders } of topics) {
-      const position = (this.#positions[name] ??= { id, offsets: [] });
+  /** Takes note of the partitions that its topics have now. */
+  assign(partitions: readonly Partition[]): void {
+    for (const { topic, topicId, index } of partitions) {
+      const position = (this.#positions[topic] ??= { id: topicId, offsets: [] });
       // The topic was deleted, and has been created again.
-      if (position.id !== id) this.#isLost = true;
-      while (position.offsets.length < leaders.length) position.offsets.push(0);
+      if (position.id !== topicId) this.#isLost = true;
+      position.offsets[index] ??= 0;
     }
-    this.#topics = topics;
+    this.#partitions = partitions;
     this.#foundAt = Date.now();
   }
 
-  async #fetch(broker: number): Promise<void> {
-    const ofTopic = ({ name, id, leaders }: Topic) => ({
-      topicId: id,
-      partitions: leaders.flatMap((leader, partition) => {
-        const fetchOffset = BigInt(this.#positions[name]?.offsets[partition] ?? 0);
-        const epochs = { currentLeaderEpoch: -1, lastFetchedEpoch: -1 };
-        return leader === broker ? [{ partition, fetchOffset, partitionMaxBytes: maxBytes, ...epochs }] : [];
-      }),
-    });
-    const topics = this.#topics.map(ofTopic).filter(({ partitions }) => partitions.length > 0);
-    const limits = { minBytes: 1, maxBytes, maxWaitTime: 500 };
-    const { responses } = await this.#args.client.fetch({ node: broker, topics, isolationLevel: 0, ...limits });
-    const reachedEnds = responses.flatMap(({ topicId, partitions }) => {
-      const topic = this.#topics.find(({ id }) => id === topicId);
-      return topic ? partitions.map((partition) => this.#receive(topic, partition)) : [];
-    });
-    this.#answers.set(broker, { at: Date.now(), isAtEnd: reachedEnds.every(Boolean) });
+  /** What it needs next of a broker. */
+  wanted(broker: number): Wanted[] {
+    if (this.#isLost || this.#changes.length >= maxChanges) return [];
+    return this.#partitions
+      .filter(({ leader }) => leader === broker)
+      .map((partition) => ({ ...partition, offset: this.#positions[partition.topic]?.offsets[partition.index] ?? 0 }));
   }
 
-  /** @returns whether the partition has no further event */
-  #receive(
-    { name, watched }: Topic,
-    { partitionIndex, records, highWatermark }: fetchV17.FetchResponsePartition,
-  ): boolean {
-    const offsets = this.#positions[name]?.offsets ?? [];
-    const table = watched[0]?.table;
-    for (const batch of records ?? []) {
-      const [first, wanted] = [Number(batch.firstOffset), offsets[partitionIndex] ?? 0];
-      // A batch may begin before the position.
-      const news =
-        batch.attributes & controlBatch ? [] : batch.records.filter((each) => first + each.offsetDelta >= wanted);
-      for (const { value, timestampDelta } of news) {
-        const change = table === undefined ? undefined : changeOf(String(value), table, watched);
-        if (change) this.#changes.push(change);
-        if (table === undefined)
-          this.#heartbeatAt = Math.max(this.#heartbeatAt ?? 0, Number(batch.firstTimestamp + timestampDelta));
-      }
-      offsets[partitionIndex] = Math.max(wanted, first + batch.lastOffsetDelta + 1);
+  /**
+   * Takes its share of an answer, which may have been fetched for a reader at another position.
+   * @param changesOf the change in each record
+   */
+  receive(fetched: Fetched, changesOf: (watched: readonly ColumnName[]) => readonly (Change | undefined)[]): void {
+    const { topic, index, records, error } = fetched;
+    const offsets = this.#positions[topic]?.offsets ?? [];
+    const position = offsets[index] ?? 0;
+    if (error === "OFFSET_OUT_OF_RANGE" && position === fetched.offset) this.#isLost = true;
+    if (error !== undefined || position < fetched.offset || position > fetched.next) return;
+    const watched = this.watched.get(topic) ?? [];
+    const changes = watched.length > 0 && position < fetched.next ? changesOf(watched) : [];
+    for (const [n, { offset, at }] of records.entries()) {
+      if (offset >= position && changes[n]) this.#changes.push(changes[n]);
+      if (watched.length === 0) this.#heartbeatAt = Math.max(this.#heartbeatAt ?? 0, at);
     }
-    return (offsets[partitionIndex] ?? 0) >= highWatermark;
+    offsets[index] = fetched.next;
+    this.#answers.set(keyOf(fetched), { at: Date.now(), isAtEnd: fetched.next >= fetched.end });
+    if (changes.length > 0) this.#wake();
   }
 }

@@ -1,5 +1,6 @@
 /** A worker: waits for the lock, runs all collections while it has it, and begins again after any failure of its own. */
 import { setTimeout as pause } from "node:timers/promises";
+import { KafkaBrokers } from "./brokers.ts";
 import type { Config, Login } from "./config.ts";
 import { Desk } from "./desk.ts";
 import { explain } from "./errors.ts";
@@ -80,12 +81,10 @@ export class Worker {
     );
     const source = new Primary(config, postgresql);
     const stop = new AbortController();
-    const running = [...runners.values()].map(async (runner) => {
-      const log = new Topics(config.kafka, kafka, runner.wake, tell);
-      await runner
-        .run({ source, index, log, tell }, stop.signal)
-        .finally(() => void log.close().catch(() => undefined));
-    });
+    const topics = new Topics(new KafkaBrokers(config.kafka, kafka), config.kafka.topicPrefix, tell);
+    const running = [...runners.values()].map((runner) =>
+      runner.run({ source, index, log: topics.logFor(runner.wake), tell }, stop.signal),
+    );
     try {
       await Promise.race([...running, this.#visit(desk, runners, stop.signal)]);
     } finally {
@@ -93,6 +92,7 @@ export class Worker {
       stop.abort();
       index.close();
       void source.close();
+      void topics.close();
     }
   }
 

@@ -1,4 +1,3 @@
-import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { monitoringInUse, storeInUse, type ServerName, type Settings } from "./settings/index.ts";
 import { usesSearch } from "./settings/search.ts";
@@ -40,6 +39,8 @@ export interface DataLayerArgs {
   readonly manifests: Manifests | undefined;
   /** Context of the kubeconfig. Resolves when its cluster is reachable. */
   readonly context: pulumi.Input<string>;
+  /** Path of the provider's kubeconfig; if empty, it reads what kubectl reads. @default the value of `KUBECONFIG` */
+  readonly kubeconfig?: string | undefined;
   /** PostgreSQL clusters of CloudNativePG that exist already. */
   readonly postgresqlClusters: LiveClusters;
   /** StatefulSet that serves as PostgreSQL's primary already. @default none */
@@ -88,19 +89,8 @@ export class DataLayer extends pulumi.ComponentResource {
     const pool = pools.stateful;
     const image = (reference: string) => (images.registry ? `${images.registry}/${reference}` : reference);
 
-    // Explicit: the default provider would create everything in the kubeconfig's current context.
-    const provider = new k8s.Provider(
-      "cluster",
-      {
-        context,
-        enableServerSideApply: true,
-        enableConfigMapMutable: true,
-        enableSecretMutable: true,
-      },
-      { parent: this, hooks: { beforeCreate: [ownership.beforeFirstUpdate] } },
-    );
-    const state = ownership.identify(this, provider);
-    // Of a refused plan, the ownership is never checked: who waits only for that would wait for ever.
+    const { provider, state } = ownership.connect(this, args);
+    // If preflight fails, the ownership check never settles: chain both, so that dependents reject.
     const allowed = planCheck.passed.then(() => ownership.checked);
     const transformations = transformationsOf(settings, api, args.observed ?? {});
     const own = { parent: this, providers: [provider], transformations };

@@ -10,6 +10,7 @@ import { readManifests } from "./operators/manifest.ts";
 import { withFewerRights } from "./operators/rights.ts";
 import { withRunningStrimzi } from "./operators/running-version.ts";
 import { findDataLayer } from "./ownership/live-layer.ts";
+import { providerKubeconfig } from "./ownership/provider.ts";
 import { withApiServer } from "./preflight/api-server.ts";
 import { throwWithoutStack } from "./preflight/explained.ts";
 import { requirePulumi } from "./preflight/pulumi-version.ts";
@@ -65,5 +66,6 @@ async function prepared(given: Settings): Promise<DataLayerArgs> {
   checkDeletions(settings, postgresqlClusters);
   // Before the first update has marked the cluster, the state has nothing that could differ from it.
   const observed = found.owner ? { ...objects, Cluster: [...postgresqlClusters.values()] } : {};
-  return { settings, manifests, context, postgresqlClusters, postgresqlPrimary, found, observed, cluster };
+  const kubeconfig = providerKubeconfig(context);
+  return { settings, manifests, context, kubeconfig, postgresqlClusters, postgresqlPrimary, found, observed, cluster };
 }

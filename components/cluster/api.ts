@@ -60,7 +60,9 @@ export function withLabels(labels: Readonly<Record<string, string>>): string {
 
 /** @param cluster a context, and files as `KUBECONFIG` lists them, by default the user's */
 export const openClusterApi = (cluster: { readonly context: string | Promise<string>; readonly kubeconfig?: string }) =>
-  new ClusterApi(transportTo(cluster.context, cluster.kubeconfig?.split(delimiter) ?? kubeconfigFiles()));
+  new ClusterApi(
+    transportTo(cluster.context, cluster.kubeconfig ? cluster.kubeconfig.split(delimiter) : kubeconfigFiles()),
+  );
 
 /**
  * The client of a cluster. `lookUp` and `itemsAt` are for the checks before an update, which do with the rights that the user has.

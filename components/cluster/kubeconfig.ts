@@ -1,16 +1,12 @@
 /**
- * Kubeconfigs and the credentials in them. Uses single files of the client library: importing all of it takes as long as the
- * rest of a preview's program.
+ * The credentials of a kubeconfig. Uses single files of the client library: importing all of it takes as long as the rest of a
+ * preview's program.
  */
-import { newClusters, newContexts, newUsers } from "@kubernetes/client-node/dist/config_types.js";
-import type { Cluster, User } from "@kubernetes/client-node/dist/config_types.js";
 import { ExecAuth } from "@kubernetes/client-node/dist/exec_auth.js";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
+import type { OutgoingHttpHeaders } from "node:http";
 import https from "node:https";
-import path from "node:path";
-import { parse } from "yaml";
-import { setCommand } from "../settings/commands.ts";
-import { ClusterAccessError } from "./access-error.ts";
+import { entriesOf, type ClusterEntry, type LoginPlugin, type UserEntry } from "./kubeconfig-entries.ts";
 import { proxyFor } from "./proxy.ts";
 
 /** How requests reach an API server. */
@@ -22,73 +18,92 @@ export interface Route {
   options(timeoutMs: number): Promise<https.RequestOptions>;
 }
 
-/** Runs login plugins and keeps their answers: a run can take a second. */
-const plugins = new ExecAuth();
 /** Closes idle connections before a load balancer forgets them. */
 const agent = new https.Agent({ keepAlive: true, maxSockets: 8, timeout: 5000 });
 
-/** The route of a context in the files that exist. Of entries with the same name the first one counts, as in kubectl. */
+/** The route of a context. Each route asks the login plugin anew. */
 export function routeOf(name: string, files: readonly string[]): Route {
-  const [contents, paths] = [files.filter((file) => existsSync(file)).map(read), files.join(" and ")];
-  const contexts = contents.flatMap((content) => content.contexts);
-  const context = contexts.find((each) => each.name === name);
-  if (context === undefined) {
-    const known = [...new Set(contexts.map((each) => `"${each.name}"`))].join(", ");
-    throw new ClusterAccessError(
-      `There is no context "${name}" in ${paths}: it has ${known || "none"}. ` +
-        `Add it to the kubeconfig, or choose another one with ${setCommand("cluster.context", "NAME")}.`,
-    );
+  const { cluster, user: given } = entriesOf(name, files);
+  const { server, "insecure-skip-tls-verify": isInsecure = false } = cluster;
+  const isEncrypted = server.startsWith("https:");
+  // Plain HTTP, such as that of `kubectl proxy`, gets no credentials unless the entry is marked as insecure.
+  const user = isEncrypted || isInsecure ? given : {};
+  const proxyUrl = cluster["proxy-url"] || proxyFor(server);
+  const logIn = user.exec && loginWith(user.exec, cluster);
+
+  async function options(timeout: number): Promise<https.RequestOptions> {
+    const headers = impersonation(given);
+    const request: https.RequestOptions = { headers, timeout, ...(isEncrypted && { agent }) };
+    if (isInsecure) request.rejectUnauthorized = false;
+    if (cluster["tls-server-name"]) request.servername = cluster["tls-server-name"];
+    request.ca = authorityOf(cluster);
+    request.cert = bytes(user["client-certificate"], user["client-certificate-data"]);
+    request.key = bytes(user["client-key"], user["client-key-data"]);
+    const token = tokenOf(user);
+    if (token) headers["Authorization"] = `Bearer ${token}`;
+    if (user.username) request.auth = `${user.username}:${user.password ?? ""}`;
+    // As in kubectl, other credentials take precedence over the plugin.
+    if (!token && !request.auth && !request.cert) await logIn?.(request);
+    // The library knows proxies, and the login methods that are older than plugins.
+    if (proxyUrl !== undefined || user["auth-provider"]) {
+      const library = new (await import("@kubernetes/client-node/dist/config.js")).KubeConfig();
+      const endpoint = { name, server, proxyUrl, skipTLSVerify: isInsecure };
+      library.loadFromClusterAndUser(endpoint, { name, authProvider: user["auth-provider"] });
+      await library.applyToHTTPSOptions(request);
+    }
+    return request;
   }
-  const cluster = contents.flatMap(({ clusters }) => clusters).find((each) => each.name === context.cluster);
-  if (cluster === undefined || !URL.canParse(cluster.server)) {
-    throw new ClusterAccessError(
-      `Context "${name}" in ${paths} refers to no cluster with a URL. Define it with \`kubectl config set-cluster\`.`,
-    );
-  }
-  const user = contents.flatMap(({ users }) => users).find((each) => each.name === context.user) ?? { name };
-  const proxyUrl = cluster.proxyUrl || proxyFor(cluster.server);
-  const options = (timeoutMs: number) => requestOptions({ ...cluster, proxyUrl }, user, timeoutMs);
-  return { server: cluster.server.replace(/\/+$/, ""), isProxied: proxyUrl !== undefined, options };
+  return { server, isProxied: proxyUrl !== undefined, options };
 }
 
-async function requestOptions(cluster: Cluster, user: User, timeout: number): Promise<https.RequestOptions> {
-  const isEncrypted = cluster.server.startsWith("https:");
-  const headers: Record<string, string> = {};
-  const options: https.RequestOptions = { headers, timeout, ...(isEncrypted && { agent }) };
-  if (cluster.skipTLSVerify) options.rejectUnauthorized = false;
-  if (cluster.tlsServerName) options.servername = cluster.tlsServerName;
-  options.ca = bytes(cluster.caFile, cluster.caData);
-  options.cert = bytes(user.certFile, user.certData);
-  options.key = bytes(user.keyFile, user.keyData);
-  if (user.impersonateUser) headers["Impersonate-User"] = user.impersonateUser;
-  if (user.exec) await plugins.applyAuthentication(user, options);
-  if (user.token) headers["Authorization"] = `Bearer ${user.token}`;
-  if (user.username) options.auth = `${user.username}:${user.password ?? ""}`;
-  // The library knows proxies and the login methods that are older than plugins, and when to refuse plain HTTP.
-  if (cluster.proxyUrl !== undefined || user.authProvider || !(isEncrypted || cluster.skipTLSVerify)) {
-    const library = new (await import("@kubernetes/client-node/dist/config.js")).KubeConfig();
-    library.loadFromClusterAndUser(cluster, user.authProvider ? user : { name: user.name });
-    await library.applyToHTTPSOptions(options);
-  }
-  return options;
-}
-
-function read(file: string) {
-  const absolute = (name: string | undefined) => name && path.resolve(path.dirname(file), name);
+/** Read for each request: the kubelet rotates a mounted token. */
+function tokenOf({ token, tokenFile }: UserEntry): string | undefined {
   try {
-    const given = (parse(readFileSync(file, "utf8"), { merge: true }) ?? {}) as Record<string, unknown>;
-    const [clusters, users] = [newClusters(given["clusters"]), newUsers(given["users"])];
-    return {
-      contexts: newContexts(given["contexts"]),
-      clusters: clusters.map((cluster) => ({ ...cluster, caFile: absolute(cluster.caFile) })),
-      users: users.map((user) => ({ ...user, certFile: absolute(user.certFile), keyFile: absolute(user.keyFile) })),
-    };
+    return (tokenFile && readFileSync(tokenFile, "utf8").trim()) || token;
   } catch (error) {
-    throw new ClusterAccessError(
-      `The kubeconfig in ${file} cannot be read: ${(error as Error).message}. Fix the file.`,
-    );
+    if (token) return token;
+    throw error;
   }
 }
+
+function impersonation(user: UserEntry): OutgoingHttpHeaders {
+  if (!user.as) return {};
+  const headers: OutgoingHttpHeaders = { "Impersonate-User": user.as };
+  if (user["as-uid"]) headers["Impersonate-Uid"] = user["as-uid"];
+  if (user["as-groups"]) headers["Impersonate-Group"] = user["as-groups"];
+  for (const [key, values] of Object.entries(user["as-user-extra"] ?? {})) {
+    headers[`Impersonate-Extra-${encodeURIComponent(key)}`] = values;
+  }
+  return headers;
+}
+
+/** Adds a plugin's credentials to requests. They take turns, so that one run serves all: it may open a browser. */
+function loginWith(plugin: LoginPlugin, cluster: ClusterEntry): (request: https.RequestOptions) => Promise<void> {
+  const cache = new ExecAuth();
+  let last = Promise.resolve();
+  return (request) => {
+    const env = [...(plugin.env ?? []), { name: "KUBERNETES_EXEC_INFO", value: execInfo(plugin, cluster) }];
+    const run = () => cache.applyAuthentication({ name: "user", exec: { ...plugin, env } }, request);
+    return (last = last.then(run, run));
+  };
+}
+
+/** The input of a plugin, which the library does not provide. */
+function execInfo({ apiVersion, provideClusterInfo }: LoginPlugin, entry: ClusterEntry): string {
+  const cluster = {
+    server: entry.server,
+    "tls-server-name": entry["tls-server-name"],
+    "insecure-skip-tls-verify": entry["insecure-skip-tls-verify"],
+    "certificate-authority-data": authorityOf(entry)?.toString("base64"),
+    "proxy-url": entry["proxy-url"],
+    config: entry.extensions?.find(({ name }) => name === "client.authentication.k8s.io/exec")?.extension,
+  };
+  const spec = { interactive: false, ...(provideClusterInfo && { cluster }) };
+  return JSON.stringify({ apiVersion, kind: "ExecCredential", spec });
+}
+
+const authorityOf = (cluster: ClusterEntry) =>
+  bytes(cluster["certificate-authority"], cluster["certificate-authority-data"]);
 
 const bytes = (file: string | undefined, base64: string | undefined): Buffer | undefined =>
   file ? readFileSync(file) : base64 ? Buffer.from(base64, "base64") : undefined;

@@ -23,29 +23,40 @@ export interface Transport {
 /** Manifests are parsed meanwhile, which blocks the program for seconds. */
 const TIMEOUT_MS = 30_000;
 const LONGEST_PAUSE_S = 10;
+/** A restarted load balancer resets each of the connections that were kept open. */
+const ATTEMPTS_AFTER_RESET = 5;
 
 /** Loads and reads nothing before the first request. */
 export function transportTo(context: string | Promise<string>, files: readonly string[]): Transport {
   let known: Promise<Route> | undefined;
   const route = () => (known ??= import("./kubeconfig.ts").then(async ({ routeOf }) => routeOf(await context, files)));
 
-  const send = async (path: string, request: Request = {}, tries = 2): ReturnType<Transport["send"]> => {
-    const [name, to, paths] = [await context, await route(), files.join(" and ")];
+  const send = async (path: string, request: Request = {}, attempt = 1): ReturnType<Transport["send"]> => {
+    const used = route();
+    const [to, name, paths] = [await used, await context, files.join(" and ")];
     const failed = (problem: string, check: string) =>
       new ClusterAccessError(
         `The cluster of context "${name}", ${to.server}, ${problem} with \`kubectl --context ${shellWord(name)} ${check}\`.`,
       );
-    const { status, body, retryAfter } = await exchange(to, path, request).catch((error: unknown) => {
+    const repeat = (seconds = 1) => sleep(seconds * 1000).then(() => send(path, request, attempt + 1));
+    // A write that ends with 5xx or a broken connection may have been applied.
+    const isRead = request.method === undefined;
+
+    const options = await to.options(request.timeoutMs ?? TIMEOUT_MS).catch((error: unknown) => {
+      throw failed(`has no usable credentials: ${messageOf(error).trim()}. Fix them in ${paths}; check`, "auth whoami");
+    });
+    const answer = await exchange(`${to.server}${path}`, options, request).catch((error: unknown) => {
+      if (isRead && isReset(error) && attempt < ATTEMPTS_AFTER_RESET) return undefined;
       const way = to.isProxied ? " through the proxy (HTTPS_PROXY, NO_PROXY, or the kubeconfig's proxy-url)" : "";
       const problem = `does not answer${way}: ${messageOf(error)}`;
       throw failed(`${problem}. Check the address in ${paths} and the network`, "cluster-info");
     });
-    // Somebody may have renewed the credentials in the file during a long update.
-    if (status === 401) known = undefined;
-    // A change that ends with 5xx may have been made.
-    if (tries > 1 && (status === 401 || status === 429 || (status >= 500 && request.method === undefined))) {
-      await sleep(Math.min(retryAfter || 1, LONGEST_PAUSE_S) * 1000);
-      return send(path, request, tries - 1);
+    if (answer === undefined) return repeat();
+    const { status, body, retryAfter } = answer;
+    // A new route reads the files and runs the login plugin again, once for all requests that were refused together.
+    if (status === 401 && known === used) known = undefined;
+    if (attempt === 1 && (status === 401 || status === 429 || (status >= 500 && isRead))) {
+      return repeat(Math.min(retryAfter || 1, LONGEST_PAUSE_S));
     }
     // Everybody who is logged in may read /api.
     if (status !== 401 && (status !== 403 || path !== "/api")) return { status, body };
@@ -54,11 +65,16 @@ export function transportTo(context: string | Promise<string>, files: readonly s
   return { route, send };
 }
 
-async function exchange(route: Route, path: string, { method, content, timeoutMs = TIMEOUT_MS }: Request) {
-  const options = await route.options(timeoutMs);
+const isReset = (error: unknown) => ["ECONNRESET", "EPIPE"].includes((error as NodeJS.ErrnoException).code ?? "");
+
+async function exchange(
+  url: string,
+  options: https.RequestOptions,
+  { method, content, timeoutMs = TIMEOUT_MS }: Request,
+) {
   const signal = AbortSignal.timeout(timeoutMs);
-  const { request } = route.server.startsWith("https:") ? https : http;
-  const sent = request(`${route.server}${path}`, { ...options, method, signal });
+  const { request } = url.startsWith("https:") ? https : http;
+  const sent = request(url, { ...options, method, signal });
   const json = method && JSON.stringify(content);
   const type = method === "PATCH" ? "application/json-patch+json" : "application/json";
   if (json) sent.setHeader("content-type", type).setHeader("content-length", Buffer.byteLength(json));

@@ -20,6 +20,11 @@ const namespaceCalled = (name: string): ObjectReference => ({
   metadata: { name },
 });
 
+/** UID of the namespace `kube-system`; undefined if the user may not read it, which an update does not require. */
+export async function clusterId(api: ClusterApi): Promise<string | undefined> {
+  return (await api.lookUp<LiveObject>("/api/v1/namespaces/kube-system")).object?.metadata.uid;
+}
+
 /**
  * Looks for a data layer in the cluster.
  * @param takeOver ID of what the state is to take over
@@ -40,13 +45,12 @@ export async function findDataLayer(
       throw error;
     }
   };
-  const [system, marked, namespace] = await Promise.all([
-    // Not everybody who may update the layer may read this namespace.
-    api.read(namespaceCalled("kube-system")).catch(() => undefined),
+  const [cluster, marked, namespace] = await Promise.all([
+    clusterId(api),
     read({ apiVersion: "v1", kind: "ConfigMap", metadata: mark }),
     read(namespaceCalled(mark.namespace)),
   ]);
-  const marks = { cluster: system?.metadata.uid, owner: marked?.["data"] as Owner | undefined };
+  const marks = { cluster, owner: marked?.["data"] as Owner | undefined };
   return {
     ...marks,
     ...(takeOver !== undefined && takeOver === idOf(marks) && { former: await readAll(api, marks, expected) }),

@@ -1,11 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import type { ClusterApi, ObjectReference } from "../cluster/api.ts";
+import { openClusterApi, type ClusterApi, type ObjectReference } from "../cluster/api.ts";
 import { Gate } from "../contract/gate.ts";
 import { keepValues } from "./adoption.ts";
 import { refusalOfSelectors } from "./hand-made/labels.ts";
 import { isPreparation } from "./takeover-plan.ts";
-import type { LiveLayer } from "./live-layer.ts";
+import { clusterId, type LiveLayer } from "./live-layer.ts";
+import { clusterProvider, type ProviderRoute } from "./provider.ts";
 import { ForeignDataLayer } from "./refusal.ts";
 import { replaceFormerObjects, standbyFirst } from "./replacement.ts";
 import { refusalOfSizes } from "./sizes.ts";
@@ -77,8 +78,24 @@ export class Ownership {
     return undefined;
   };
 
+  /**
+   * Registers the Kubernetes provider and the ID of the state. A refused update must not save its route in the provider, where
+   * a later `refresh` or `destroy` would follow it to the wrong cluster.
+   */
+  connect(parent: pulumi.Resource, route: ProviderRoute) {
+    const beforeCreate = [this.#beforeFirstUpdate];
+    if (this.#args.found.owner && !this.#mayTakeOver) {
+      // Only the state with the mark's ID may go on, so the ID can be checked first.
+      const state = this.#identify({ parent, hooks: { beforeCreate } });
+      return { state, provider: clusterProvider(route, { parent, dependsOn: this.checked, hooks: { beforeCreate } }) };
+    }
+    const provider = clusterProvider(route, { parent, hooks: { beforeCreate, beforeUpdate: [this.#beforeNewRoute] } });
+    const state = this.#identify({ parent, dependsOn: [provider], hooks: { beforeCreate: [this.#beforeNewId] } });
+    return { state, provider };
+  }
+
   /** Runs before the state gets its Kubernetes provider: only a new state has none. */
-  get beforeFirstUpdate(): pulumi.ResourceHook {
+  get #beforeFirstUpdate(): pulumi.ResourceHook {
     return hook("refuse-layer-of-another-state", async () => {
       this.#isNewState = true;
       const { found, api } = this.#args;
@@ -97,24 +114,37 @@ export class Ownership {
     });
   }
 
-  /** The ID of the state. It is compared with the cluster's mark. */
-  identify(parent: pulumi.Resource, provider: pulumi.ProviderResource): pulumi.Output<string> {
-    const { found, takeOver = "" } = this.#args;
-    const before = hook("refuse-another-cluster", () => {
-      const refusal = this.#isNewState ? undefined : refusalOfFormerState(found, this.#mayTakeOver);
+  /** For a cluster without a mark: compares it with the one at the provider's former route, if that still answers. */
+  get #beforeNewRoute(): pulumi.ResourceHook {
+    return new pulumi.ResourceHook("refuse-route-to-another-cluster", async ({ oldInputs }) => {
+      const { found } = this.#args;
+      if (this.#mayTakeOver || found.cluster === undefined) return;
+      const former = openClusterApi(oldInputs as { context: string; kubeconfig?: string });
+      const cluster = await clusterId(former).catch(() => undefined);
+      const refusal = refusalOfState(found, cluster === undefined ? undefined : { state: "", cluster });
+      if (refusal) throw new ForeignDataLayer(refusal);
+    });
+  }
+
+  get #beforeNewId(): pulumi.ResourceHook {
+    return hook("refuse-another-cluster", () => {
+      const refusal = this.#isNewState ? undefined : refusalOfFormerState(this.#args.found, this.#mayTakeOver);
       if (refusal === undefined) this.#gate.open();
       return Promise.resolve(refusal);
     });
+  }
+
+  /** The ID of the state. It is compared with the cluster's mark. */
+  #identify(opts: pulumi.CustomResourceOptions): pulumi.Output<string> {
+    const { found, takeOver = "" } = this.#args;
     const { result, keepers } = new random.RandomUuid(
       "data-layer",
       // With another ID to take over, the state becomes another one.
       { keepers: { cluster: found.cluster ?? "", ...(this.#mayTakeOver && { takeOver }) } },
       {
-        parent,
-        dependsOn: [provider],
+        ...opts,
         // The state remembers the cluster that it was made for, unless it is to have another one.
         ignoreChanges: this.#mayTakeOver ? [] : ["keepers"],
-        hooks: { beforeCreate: [before] },
       },
     );
     const compare = ([state, known]: readonly [unknown, Readonly<Record<string, string>> | undefined]) => {

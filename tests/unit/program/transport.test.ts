@@ -29,9 +29,15 @@ const portOf = (server: Server) => (server.address() as AddressInfo).port;
 
 /** What the server answers to the next requests, before 200. */
 let statuses: number[];
+/** In place of a status: the connection breaks. */
+const reset = 0;
 
 /** Demands a client certificate. When it refuses a token, the kubeconfig gets a new one. */
 const server = https.createServer({ key, cert, ca: authority.certificate, requestCert: true }, (request, response) => {
+  if (statuses[0] === reset && request.url !== "/api/v1") {
+    statuses.shift();
+    return void request.socket.destroy();
+  }
   const isExpired = request.headers.authorization === "Bearer expired";
   if (isExpired) configure(addressOf(server));
   response.writeHead(isExpired ? 401 : request.url === "/api/v1" ? 200 : (statuses.shift() ?? 200));
@@ -92,6 +98,8 @@ test.each<[keyof typeof calls, number[], string]>([
   ["read", [403], "withheld"],
   ["read", [503], "found"],
   ["read", [429, 503], "HTTP 503"],
+  ["read", [reset, reset], "found"],
+  ["change", [reset], "does not answer"],
   ["change", [429], "created"],
   ["change", [500], "HTTP 500"],
 ])("a %s that gets %j ends with: %s", async (call, answers, result) => {

@@ -1,20 +1,10 @@
 /** Contexts of the user's kubeconfig. */
-import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { parse } from "yaml";
+import { contextsIn, readEntries } from "../../../components/cluster/kubeconfig-entries.ts";
 import { kubeconfigFiles } from "../../../components/cluster/kubeconfig-files.ts";
 
-interface Kubeconfig {
-  readonly contexts?: readonly { readonly name: string }[] | null;
-}
-
 /** The names of all contexts. */
-export function contextNames(): readonly string[] {
-  return kubeconfigFiles()
-    .filter((file) => existsSync(file))
-    .flatMap((file) => (parse(readFileSync(file, "utf8")) as Kubeconfig | null)?.contexts ?? [])
-    .map(({ name }) => name);
-}
+export const contextNames = (): readonly string[] => contextsIn(readEntries(kubeconfigFiles()));
 
 /**
  * Looks up a context by name.

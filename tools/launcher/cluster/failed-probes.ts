@@ -1,13 +1,22 @@
-/** A Kubernetes event of reason Unhealthy: a failed probe. The API server keeps events for an hour. */
+/** An event, such as a failed probe. The API server keeps events for an hour. */
 export interface FailedProbe {
   readonly involvedObject: { readonly uid?: string; readonly fieldPath?: string };
-  readonly message: string;
-  readonly lastTimestamp: string;
+  readonly message?: string;
+  /** Null in events of the newer API, such as the scheduler's, which have the other times. */
+  readonly lastTimestamp?: string | null;
+  readonly eventTime?: string | null;
+  readonly series?: { readonly lastObservedTime?: string };
+  readonly metadata?: { readonly creationTimestamp?: string };
 }
 
-/** The latest probe failure of each container of a pod. */
+const timeOf = ({ series, lastTimestamp, eventTime, metadata }: FailedProbe): number =>
+  Date.parse(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata?.creationTimestamp ?? "") || 0;
+
+/** The latest message about a pod, and about each of its containers. */
 export function latestProbeFailures(uid: string, failedProbes: readonly FailedProbe[]): string[] {
-  const ofPod = failedProbes.filter(({ involvedObject }) => involvedObject.uid === uid);
-  const byTime = [...ofPod].sort((a, b) => a.lastTimestamp.localeCompare(b.lastTimestamp));
-  return [...new Map(byTime.map(({ involvedObject, message }) => [involvedObject.fieldPath, message.trim()])).values()];
+  const ofPod = failedProbes.filter(({ involvedObject, message }) => involvedObject.uid === uid && message);
+  const byTime = ofPod.toSorted((a, b) => timeOf(a) - timeOf(b));
+  return [
+    ...new Map(byTime.map(({ involvedObject, message = "" }) => [involvedObject.fieldPath, message.trim()])).values(),
+  ];
 }

@@ -1,4 +1,4 @@
-import { openClusterApi } from "../../../components/cluster/api.ts";
+import { openClusterApi, type ClusterApi } from "../../../components/cluster/api.ts";
 import { hostAndPort } from "../../../components/contract/address.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
 import { namespace as postgresql } from "../../../components/postgresql/cloudnative-pg/names.ts";
@@ -7,6 +7,7 @@ import { status } from "../../local/index.ts";
 import { jobReports, jobStores } from "../backups/jobs.ts";
 import { readJobBackups } from "../backups/read.ts";
 import type { FailedProbe } from "../cluster/failed-probes.ts";
+import type { Kubectl } from "../cluster/kubectl.ts";
 import { operatedObjectReports } from "../cluster/operated-objects.ts";
 import { type EndpointSlice, operatorReports, type PostgresqlCluster } from "../cluster/operator-reports.ts";
 import { isFine, type Pod, podLines } from "../cluster/pod-lines.ts";
@@ -18,7 +19,7 @@ import { unreadyWorkloads } from "../drift/workloads.ts";
 import { deployedTarget, otherLayers } from "../pulumi/layers.ts";
 import { hasMonitoring } from "../pulumi/monitoring.ts";
 import { watchedNamespaces } from "../pulumi/stack.ts";
-import { connectionsIn, deployedStack } from "../pulumi/stores.ts";
+import { clusterOf, connectionsIn, deployedStack, reporterOf, type DeployedStack } from "../pulumi/stores.ts";
 import { commandsFor, kubectlHint, startHint, stateDirectory, type Target } from "../pulumi/target.ts";
 import { kubectlFor } from "./connect.ts";
 import { searchStatus } from "./search.ts";
@@ -33,64 +34,141 @@ export async function statusCommand(given: Target): Promise<number> {
     console.log(`Start it with: ${startHint(target)}${otherLayers(target, "status")}`);
     return 1;
   }
-  const kubectl = await kubectlFor(target);
-  const { cluster, report, stack, locks } = await deployedStack(target);
-  const api = openClusterApi(cluster);
-  // The user's cluster has pods of others too.
-  const scopes = target.context === undefined ? [undefined] : watchedNamespaces;
-  const list = async <T>(apiVersion: string, kind: string): Promise<readonly T[]> =>
-    (await Promise.all(scopes.map((namespace) => api.list<T>({ apiVersion, kind }, namespace)))).flat();
-  const [pods, events] = await Promise.all([list<Pod>("v1", "Pod"), list<FailedProbe>("v1", "Event")]);
-  for (const line of podLines(pods, events, keptJobs)) console.log(line);
-  const declared = declaredObjects(stack.state);
-  if (declared.length === 0) {
+  const api = openClusterApi(clusterOf(target));
+  const arePodsFine = print(await check("pods", () => podReport(target, api)));
+  const deployed = await deployedStack(target).catch((error: unknown) => void print(failure("stack", error)));
+  if (deployed && declaredObjects(deployed.stack.state).length === 0) {
     console.log(`The data layer is not deployed. Deploy it with: ${startHint(target)}`);
     return 1;
   }
-  for (const { pid, hostname, timestamp } of locks) {
+  for (const { pid, hostname, timestamp } of deployed?.locks ?? []) {
     console.log(`stack    updating   process ${pid} on ${hostname}, since ${timestamp}: objects may differ meanwhile`);
   }
-  const hint = kubectlHint(target);
-  const connections = connectionsIn(stack.state, target.stack);
-  const hasSearch = declared.some(({ kind, metadata }) => kind === "Deployment" && metadata.name === workers);
-  const [slices, clusters, operated, drift, unready, backups, alerts, search, ...problems] = await report.phase(
-    "Checking the data layer",
-    () =>
-      Promise.all([
-        list<EndpointSlice>("discovery.k8s.io/v1", "EndpointSlice"),
-        api.list<PostgresqlCluster>({ apiVersion: "postgresql.cnpg.io/v1", kind: "Cluster" }, postgresql),
-        operatedObjectReports(api, watchedNamespaces, hint),
-        findDrift(api, stack),
-        unreadyWorkloads(api, declared),
-        readJobBackups(api),
-        hasMonitoring(target) ? firingAlerts(kubectl) : [],
-        hasSearch ? searchStatus(target, kubectl) : { lines: [], isWell: true },
-        ...connections.map((connection) => problemsOf(kubectl, connection)),
-      ]),
+  const reports = await reporterOf(target).phase("Checking the data layer", () =>
+    Promise.all([
+      ...(deployed ? storeChecks(target, api, deployed) : []),
+      ...clusterChecks(target, api),
+      ...(deployed ? driftChecks(target, api, deployed) : []),
+    ]),
   );
-  const states = connections.map((connection, index) => {
-    if (!hasReadyPod(connection, slices)) return "no pod";
-    return problems[index]?.length === 0 ? "ready" : "failing";
+  return print(...reports) && arePodsFine && deployed ? 0 : 1;
+}
+
+interface Report {
+  readonly lines: readonly string[];
+  readonly isWell: boolean;
+}
+
+const problems = (prefix: string, lines: readonly string[]): Report => ({
+  lines: lines.map((line) => `${prefix.padEnd(19)} ${line}`),
+  isWell: lines.length === 0,
+});
+
+const failure = (part: string, error: unknown): Report =>
+  problems(`${part.padEnd(8)} unknown`, [(error as Error).message.trim().replaceAll("\n", "\n         ")]);
+
+/** A part that fails says why in its own line, and does not hide the others. */
+const check = (part: string, report: () => Promise<Report>): Promise<Report> =>
+  report().catch((error: unknown) => failure(part, error));
+
+const joined = (reports: readonly Report[]): Report => ({
+  lines: reports.flatMap(({ lines }) => lines),
+  isWell: reports.every(({ isWell }) => isWell),
+});
+
+/** @returns whether all is well */
+function print(...reports: readonly Report[]): boolean {
+  const { lines, isWell } = joined(reports);
+  for (const line of lines) console.log(line);
+  return isWell;
+}
+
+/** The objects of a kind, and a report of the namespaces that could not be read. */
+async function list<T>({ context }: Target, api: ClusterApi, kind: { apiVersion: string; kind: string }, part: string) {
+  // The user's cluster has pods of others too.
+  const scopes = context === undefined ? [undefined] : watchedNamespaces;
+  const answers = await Promise.allSettled(scopes.map((namespace) => api.list<T>(kind, namespace)));
+  return {
+    items: answers.flatMap((answer) => (answer.status === "fulfilled" ? answer.value : [])),
+    unread: joined(answers.flatMap((answer) => (answer.status === "rejected" ? failure(part, answer.reason) : []))),
+  };
+}
+
+const endpointSlice = { apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice" };
+
+async function podReport(target: Target, api: ClusterApi): Promise<Report> {
+  const [pods, events] = await Promise.all([
+    list<Pod>(target, api, { apiVersion: "v1", kind: "Pod" }, "pods"),
+    list<FailedProbe>(target, api, { apiVersion: "v1", kind: "Event" }, "events"),
+  ]);
+  const isWell = pods.items.every((pod) => isFine(pod, keptJobs));
+  return joined([{ lines: podLines(pods.items, events.items, keptJobs), isWell }, pods.unread, events.unread]);
+}
+
+function storeChecks(target: Target, api: ClusterApi, { stack }: DeployedStack): Promise<Report>[] {
+  const stores = check("store", async () => {
+    const connections = connectionsIn(stack.state, target.stack);
+    const kubectl = kubectlFor(target);
+    return joined(await Promise.all(connections.map((connection) => storeReport(target, api, kubectl, connection))));
   });
-  for (const [index, connection] of connections.entries()) {
-    console.log(`store    ${(states[index] ?? "").padEnd(10)} ${connection.title}, ${hostAndPort(connection)}`);
-    for (const problem of problems[index] ?? []) console.log(`         ${commandsFor(target, problem)}`);
-  }
-  for (const line of search.lines) console.log(line);
-  const operator = [...operatorReports(clusters, slices, hint), ...operated];
-  for (const line of operator) console.log(`operator reports    ${line}`);
-  const lateBackups = backups
-    .flatMap((known) => jobReports(known, Date.now(), hint))
-    .flatMap(({ store, ...report }) => report.problems.map((problem) => `${store}: ${problem}`));
-  for (const line of lateBackups) console.log(`backups  failing    ${line}`);
-  for (const line of alerts) console.log(`alert    firing     ${line}`);
-  for (const line of unready) console.log(`pods     missing    ${line}`);
-  for (const line of driftLines(drift)) console.log(`object   differs    ${line}`);
-  if (drift.length > 0) console.log(`Objects differ from the stack. Repair them with: ${startHint(target)}`);
-  const areStoresReady = unready.length === 0 && operator.length === 0 && states.every((state) => state === "ready");
-  const arePodsFine = pods.every((pod) => isFine(pod, keptJobs));
-  const isQuiet = lateBackups.length === 0 && alerts.length === 0 && search.isWell;
-  return arePodsFine && areStoresReady && isQuiet && drift.length === 0 ? 0 : 1;
+  const declared = declaredObjects(stack.state);
+  const hasSearch = declared.some(({ kind, metadata }) => kind === "Deployment" && metadata.name === workers);
+  return hasSearch ? [stores, check("search", async () => searchStatus(target, await kubectlFor(target)))] : [stores];
+}
+
+async function storeReport(
+  target: Target,
+  api: ClusterApi,
+  kubectl: Promise<Kubectl>,
+  connection: Connection,
+): Promise<Report> {
+  const errors: string[] = [];
+  const note = (error: unknown) => void errors.push((error as Error).message);
+  const [slices, found = []] = await Promise.all([
+    api.list<EndpointSlice>(endpointSlice, connection.namespace).catch(note),
+    kubectl.then((known) => problemsOf(known, connection)).catch(note),
+  ]);
+  let state = errors.length > 0 ? "unknown" : "ready";
+  if (found.length > 0) state = "failing";
+  if (slices && !hasReadyPod(connection, slices)) state = "no pod";
+  const title = `store    ${state.padEnd(10)} ${connection.title}, ${hostAndPort(connection)}`;
+  const details = [...found, ...errors].map((problem) => `         ${commandsFor(target, problem)}`);
+  return { lines: [title, ...details], isWell: state === "ready" };
+}
+
+/** What can be checked without the stack's state. */
+function clusterChecks(target: Target, api: ClusterApi): Promise<Report>[] {
+  const hint = kubectlHint(target);
+  return [
+    check("operator", async () => {
+      const kind = { apiVersion: "postgresql.cnpg.io/v1", kind: "Cluster" };
+      const clusters = await api.list<PostgresqlCluster>(kind, postgresql);
+      const slices = await list<EndpointSlice>(target, api, endpointSlice, "operator");
+      return joined([problems("operator reports", operatorReports(clusters, slices.items, hint)), slices.unread]);
+    }),
+    check("operator", async () =>
+      problems("operator reports", await operatedObjectReports(api, watchedNamespaces, hint)),
+    ),
+    check("backups", async () => {
+      const reports = (await readJobBackups(api)).flatMap((known) => jobReports(known, Date.now(), hint));
+      const late = reports.flatMap((report) => report.problems.map((problem) => `${report.store}: ${problem}`));
+      return problems("backups  failing", late);
+    }),
+    check("alert", async () =>
+      problems("alert    firing", hasMonitoring(target) ? await firingAlerts(await kubectlFor(target)) : []),
+    ),
+  ];
+}
+
+function driftChecks(target: Target, api: ClusterApi, { stack }: DeployedStack): Promise<Report>[] {
+  return [
+    check("pods", async () => problems("pods     missing", await unreadyWorkloads(api, declaredObjects(stack.state)))),
+    check("object", async () => {
+      const { lines, isWell } = problems("object   differs", driftLines(await findDrift(api, stack)));
+      const repair = `Objects differ from the stack. Repair them with: ${startHint(target)}`;
+      return { lines: isWell ? [] : [...lines, repair], isWell };
+    }),
+  ];
 }
 
 /** Prints the state of the embedded cluster and its servers, or whether the user's cluster answers. */

@@ -15,13 +15,17 @@ import { project } from "./stack-files.ts";
 import { exportedState, pulumi, stackState } from "./stack.ts";
 import { startHint, stateDirectory, type Target } from "./target.ts";
 
-/** The environment of a target, without starting its cluster. */
-export function environmentFor(target: Target): Promise<Environment> {
-  const { name, context } = target;
-  const embedded = { kubeconfig: path.join(stateDirectory(name), "kubeconfig"), context: `bana-${name}` };
-  const cluster = context === undefined ? embedded : contextOf(context);
-  return openEnvironment(target, cluster, screenReporter(path.join(launcherLogs, name), process.stderr));
+/** The kubeconfig and context of a target. */
+export function clusterOf({ name, context }: Target): Environment["cluster"] {
+  if (context !== undefined) return contextOf(context);
+  return { kubeconfig: path.join(stateDirectory(name), "kubeconfig"), context: `bana-${name}` };
 }
+
+export const reporterOf = ({ name }: Target) => screenReporter(path.join(launcherLogs, name), process.stderr);
+
+/** The environment of a target, without starting its cluster. */
+export const environmentFor = (target: Target): Promise<Environment> =>
+  openEnvironment(target, clusterOf(target), reporterOf(target));
 
 /** @throws Error if the stack was never updated, or by a version without this output */
 export async function readConnections(environment: Environment): Promise<readonly Connection[]> {
@@ -45,8 +49,8 @@ export async function connectionsOf(target: Target): Promise<readonly Connection
   throw new Error(`The data layer is not deployed. Deploy it with: ${startHint(target)}`);
 }
 
-/** A stack's state, and what is needed to compare it with its cluster. */
-export interface DeployedStack extends Pick<Environment, "cluster" | "report"> {
+/** A stack's state. */
+export interface DeployedStack {
   readonly stack: StackState;
   /** Updates that run. Unknown for the user's own backend. */
   readonly locks: readonly Lock[];
@@ -55,14 +59,12 @@ export interface DeployedStack extends Pick<Environment, "cluster" | "report"> {
 /** @param target a {@link deployedTarget} */
 export async function deployedStack(target: Target): Promise<DeployedStack> {
   if (target.context !== undefined && target.hasOwnBackend === true) {
-    const report = screenReporter(path.join(launcherLogs, target.name), process.stderr);
-    return { cluster: contextOf(target.context), report, stack: await ownStackState(target), locks: [] };
+    return { stack: await ownStackState(target), locks: [] };
   }
   const environment = await environmentFor(target);
-  const { cluster, report, backend } = environment;
   const state = await exportedState(environment);
-  const locks = await liveLocks(backend, project, target.stack);
-  return { cluster, report, stack: stackState(environment, state), locks };
+  const locks = await liveLocks(environment.backend, project, target.stack);
+  return { stack: stackState(environment, state), locks };
 }
 
 async function ownStackState(target: Target): Promise<StackState> {

@@ -1,0 +1,68 @@
+import { beforeEach, expect, jest, test } from "@jest/globals";
+import { clusterWith, type TestObject } from "../program/cluster.ts";
+
+const namespace = "nx-broker";
+const pod = { apiVersion: "v1", kind: "Pod", metadata: { namespace, name: "nx-redis-0", uid: "a" } };
+const event = (name: string, fields: object): TestObject => ({
+  ...{ apiVersion: "v1", kind: "Event", metadata: { namespace, name } },
+  ...{ involvedObject: { uid: "a" }, lastTimestamp: null, ...fields },
+});
+const objects = [
+  { ...pod, status: { phase: "Pending" } },
+  event("repeated", {
+    message: "Insufficient cpu",
+    eventTime: "2026-01-01T09:00:00.000000Z",
+    series: { lastObservedTime: "2026-01-01T11:00:00.000000Z" },
+  }),
+  event("single", { message: "unbound claim", eventTime: "2026-01-01T10:00:00.000000Z" }),
+  event("without message", {}),
+];
+const store = { title: "Redis", host: "redis", port: 6379, namespace, service: "nx-redis" };
+const secret = { apiVersion: "v1", kind: "Secret", metadata: { namespace, name: "login" } };
+
+beforeEach(() => void jest.resetModules());
+
+/** What `npm run status` prints to a user who may not read these paths, or the state. */
+async function status(forbidden: RegExp): Promise<string> {
+  const replace = (file: string, exports: object) =>
+    jest.doMock(`../../../${file}.ts`, () => ({ ...jest.requireActual<object>(`../../../${file}.ts`), ...exports }));
+  const report = { phase: (_: string, work: () => unknown) => work() };
+  replace("components/cluster/api", { openClusterApi: () => clusterWith(objects, forbidden) });
+  replace("tools/launcher/commands/connect", { kubectlFor: () => Promise.resolve({}) });
+  replace("tools/launcher/drift/declared", { declaredObjects: () => [secret] });
+  replace("tools/launcher/pulumi/stores", {
+    clusterOf: () => ({}),
+    reporterOf: () => report,
+    connectionsIn: () => [store],
+    deployedStack: () =>
+      forbidden.test("state") ? Promise.reject(new Error("not logged in")) : Promise.resolve({ stack: {}, locks: [] }),
+  });
+  const { statusCommand } = await import("../../../tools/launcher/commands/status.ts");
+  const log = jest.spyOn(console, "log").mockReturnValue();
+  try {
+    expect(await statusCommand({ name: "any", context: "bana-staging", stack: "staging" })).toBe(1);
+    return log.mock.calls.join("\n");
+  } finally {
+    log.mockRestore();
+  }
+}
+
+test("a pending pod has the scheduler's latest event, which has no lastTimestamp", async () => {
+  expect(await status(/^$/)).toMatch(/nx-broker\/nx-redis-0\n +Insufficient cpu\nstore +no pod +Redis/);
+});
+
+test.each([
+  ["events", /events/],
+  ["pods", /nx-search\/pods/],
+  ["store", /discovery/],
+  ["operator", /strimzi/],
+  ["backups", /batch/],
+])("a failure of the part %s hides no other", async (part, forbidden) => {
+  const printed = await status(forbidden);
+  expect(printed).toMatch(new RegExp(`^${part} +unknown .*\n?.*HTTP 403`, "m"));
+  expect(printed).toMatch(/^pod .*nx-redis-0.*^store .*Redis.*^object +differs +Secret nx-broker\/login: missing/ms);
+});
+
+test("without the state, the cluster is still checked", async () => {
+  expect(await status(/^state$|batch/)).toMatch(/^pod .*^stack +unknown +not logged in.*^backups /ms);
+});

@@ -1,15 +1,16 @@
 # Pull request: previews every stack, with the policy pack as mandatory, and posts the preview as a comment.
-# Push to main: updates the same stacks, each after the approval of its environment.
+# When the workflow Test has passed on main: updates the same stacks, production last, each after its environment's approval.
 # Every night: detects drift, that is changes to the clusters outside Pulumi.
 #
-# Required repository setup: an environment for each stack (its required reviewers approve the update) with the secrets
-# PULUMI_ACCESS_TOKEN, PULUMI_CONFIG_PASSPHRASE (unless Pulumi Cloud keeps the secrets) and KUBECONFIG (the content of
-# the file). Jobs that only preview use the environment `preview-STACK`: its cluster credentials should only allow reads.
-# The job `drift` must also read Secrets. docs/clusters.md, "Rights for previews", has the rules that the environments need.
+# Each stack needs three environments: STACK (its required reviewers approve the update), preview-STACK and drift-STACK. Each has
+# the secrets PULUMI_ACCESS_TOKEN, PULUMI_CONFIG_PASSPHRASE (unless Pulumi Cloud keeps the secrets) and KUBECONFIG (the content
+# of the file). docs/clusters.md, "Rights for previews", has the rights that they need.
 name: Pulumi
 on:
   pull_request:
-  push:
+  workflow_run:
+    workflows: [Test]
+    types: [completed]
     branches: [main]
   schedule:
     - cron: "17 2 * * *"
@@ -19,13 +20,21 @@ permissions:
 jobs:
   # Every stack that has a configuration file, except those of the embedded cluster.
   stacks:
+    # An update needs passed tests of a push, and of the commit that is checked out: the head of main.
+    if: >-
+      github.event_name != 'workflow_run' || (github.event.workflow_run.conclusion == 'success' &&
+      github.event.workflow_run.event == 'push' && github.event.workflow_run.head_sha == github.sha)
     runs-on: ubuntu-latest
     outputs:
       names: ${{ steps.list.outputs.names }}
+      before-production: ${{ steps.list.outputs.before-production }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - id: list
-        run: echo "names=$(.github/stacks.sh)" >> "$GITHUB_OUTPUT"
+        run: |
+          names=$(.github/stacks.sh)
+          echo "names=$names" >> "$GITHUB_OUTPUT"
+          echo "before-production=$(echo "$names" | jq --compact-output '. - ["production"]')" >> "$GITHUB_OUTPUT"
 
   preview:
     # Pull requests from forks get no secrets.
@@ -60,19 +69,19 @@ jobs:
           edit-pr-comment: true
 
   up:
-    if: github.event_name == 'push'
+    if: github.event_name == 'workflow_run' && needs.stacks.outputs.before-production != '[]'
     needs: stacks
     runs-on: ubuntu-latest
     environment: ${{ matrix.stack }}
     # One update of a stack at a time; a running update is never cancelled.
-    concurrency:
+    concurrency: &one-update
       group: up-${{ matrix.stack }}
       cancel-in-progress: false
     strategy:
       fail-fast: false
       matrix:
-        stack: ${{ fromJSON(needs.stacks.outputs.names) }}
-    steps:
+        stack: ${{ fromJSON(needs.stacks.outputs.before-production) }}
+    steps: &update
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
           persist-credentials: false
@@ -100,11 +109,26 @@ jobs:
           policyPacks: policies
           policyPackConfigs: policies/mandatory.json
 
+  up-production:
+    # `up` is skipped if production is the only stack.
+    if: >-
+      !cancelled() && github.event_name == 'workflow_run' && contains(needs.stacks.outputs.names, '"production"') &&
+      (needs.up.result == 'success' || needs.stacks.outputs.before-production == '[]')
+    needs: [stacks, up]
+    runs-on: ubuntu-latest
+    environment: ${{ matrix.stack }}
+    concurrency: *one-update
+    strategy:
+      matrix:
+        stack: [production]
+    steps: *update
+
   drift:
     if: github.event_name == 'schedule'
     needs: stacks
     runs-on: ubuntu-latest
-    environment: preview-${{ matrix.stack }}
+    # A refresh reads Secrets, which the previews of pull requests must not.
+    environment: drift-${{ matrix.stack }}
     strategy:
       fail-fast: false
       matrix:

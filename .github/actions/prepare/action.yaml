@@ -19,6 +19,7 @@ runs:
       env:
         CONTENT: ${{ inputs.kubeconfig }}
       run: |
+        : "${CONTENT:?the environment of this job has no secret KUBECONFIG. See docs/clusters.md, Rights for previews}"
         umask 077
         printf '%s' "$CONTENT" > "$RUNNER_TEMP/kubeconfig"
         echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"

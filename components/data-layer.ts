@@ -8,7 +8,7 @@ import { Refusal } from "./contract/messages.ts";
 import { captureUser, searchUser } from "./contract/names.ts";
 import type { CaptureStore, KafkaStore, PostgresqlStore, RedisStore, SearchStore } from "./contract/stores.ts";
 import { Debezium } from "./debezium/debezium.ts";
-import { withDomain } from "./kubernetes/dns-domain.ts";
+import { exposeWithDomain } from "./kubernetes/dns-domain.ts";
 import { podAccounts } from "./kubernetes/pod-settings.ts";
 import type { ObservedObjects } from "./kubernetes/repairs.ts";
 import { VolumeClaims } from "./kubernetes/volume-claims.ts";
@@ -195,8 +195,9 @@ export class DataLayer extends pulumi.ComponentResource {
     new SharedConfig("shared-config", { stores: variables }, { ...own, dependsOn: [namespaces] });
     const { beforeMark, lastSteps } = ownership;
     new OwnershipMark("data-layer-mark", { state, lastSteps }, { ...own, dependsOn: [namespaces, ...beforeMark] });
-    const connections = [...stores, this.debezium].flatMap((store) => store.connections);
-    this.connections = withDomain(connections, settings.cluster.domain);
+    const exposed = [...stores, this.debezium];
+    for (const store of exposed) exposeWithDomain(store, settings.cluster.domain);
+    this.connections = exposed.flatMap((store) => store.connections);
     this.registerOutputs();
     planCheck.run(args.cluster, settings);
   }

@@ -2,7 +2,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { postgresqlUri as uriOf } from "./contract/credential.ts";
 import { DataLayer } from "./data-layer.ts";
-import { withDomain } from "./kubernetes/dns-domain.ts";
 import { prepareDataLayer, readSettings } from "./prepare.ts";
 
 /** Makes the layer. Resolves with the stack's outputs. */
@@ -11,7 +10,7 @@ export async function program() {
   const layer = new DataLayer("bana", await prepareDataLayer(settings));
   const { postgresql, kafka, redis, typesense, debezium } = layer;
   const { pooled, primary, replica, database, app, superuser } = postgresql;
-  const outputs = {
+  return {
     /** How to connect to each store: see `Connection` in components/contract/connection.ts. */
     stores: layer.connections,
 
@@ -39,5 +38,4 @@ export async function program() {
     /** The connector in Kafka Connect's REST API. */
     debeziumUrl: debezium.connectorUrl,
   };
-  return withDomain(outputs, settings.cluster.domain);
 }

@@ -35,7 +35,7 @@ let resources: readonly Planned[];
 beforeAll(async () => {
   ({ resources } = await planOf("production", {
     pods,
-    cluster: { domain: "k8s.example" },
+    cluster: { domain: "cluster.local.eu" },
     objectStore: { httpProxy: "http://10.1.2.3:3128", credentials: { inheritFromIAMRole: true } },
     operators: { certManager: { mode: "install" } },
   }));
@@ -67,9 +67,11 @@ test("pods are created after their accounts", async () => {
   );
 });
 
-test("no DNS name has another domain than the cluster", () => {
-  expect(occurrences(resources, "svc.cluster.local")).toEqual([]);
-  expect(occurrences(resources, "svc.k8s.example").length).toBeGreaterThan(20);
+test("no DNS name has another domain than the cluster, in objects or in what the stores expose", async () => {
+  const { outputs } = await planOf("production");
+  for (const part of [resources, outputs]) {
+    expect(new Set(JSON.stringify(part).match(/svc\.cluster[a-z.]*[a-z]/g))).toEqual(new Set(["svc.cluster.local.eu"]));
+  }
   expect(occurrences(resources, "KUBERNETES_CLUSTER_DOMAIN")).toEqual([
     expect.stringMatching(/^Deployment cnpg-controller-manager\./),
   ]);

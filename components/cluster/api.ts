@@ -98,12 +98,11 @@ export class ClusterApi {
       return object === undefined ? { state: "absent" } : { state: "found", object };
     } catch (error) {
       if (statusOf(error) !== 403) throw error;
-      this.withheld.add(path);
       return { state: "withheld" };
     }
   }
 
-  /** The items of a list; none if it is absent or withheld. */
+  /** The items of a list; none if it is absent or withheld. Use `lookUp` where an empty list has consequences. */
   async itemsAt<Item>(path: string): Promise<readonly Item[]> {
     return (await this.lookUp<List<Item>>(path)).object?.items ?? [];
   }
@@ -143,12 +142,20 @@ export class ClusterApi {
 
   /** See {@link execute}. */
   async execute(place: Place, command: Command): Promise<string> {
-    return execute(await this.#transport.route(), place, command);
+    const run = async () => execute(await this.#transport.route(), place, command);
+    return run().catch(async (error: unknown) => {
+      if (statusOf(error) !== 401) throw error;
+      // An ordinary request renews the credentials.
+      await this.checkAccess();
+      return run();
+    });
   }
 
-  /** Changes an object with a JSON patch (RFC 6902). */
+  /** Changes an object with a JSON patch (RFC 6902). Rejects if it does not exist: see {@link ignoreMissing}. */
   async patch(object: ObjectReference, operations: readonly PatchOperation[]): Promise<void> {
-    await this.#send(await this.#pathOf(object), { method: "PATCH", content: operations });
+    const path = await this.#pathOf(object);
+    if (path === undefined) throw new Error(`the cluster does not know the kind ${object.kind}`);
+    await this.#send(path, { method: "PATCH", content: operations });
   }
 
   async create(object: ObjectReference, query?: "dryRun=All"): Promise<void> {
@@ -189,11 +196,12 @@ export class ClusterApi {
     return body === undefined ? undefined : (JSON.parse(body) as T);
   }
 
-  /** Undefined if there is no such kind or object. */
+  /** Undefined if a read or a deletion finds no such kind or object. */
   async #send(path: string | undefined, request?: Request): Promise<string | undefined> {
     if (path === undefined) return undefined;
     const { status, body } = await this.#transport.send(path, request);
-    if (status === 404) return undefined;
+    if (status === 404 && (request === undefined || request.method === "DELETE")) return undefined;
+    if (status === 403 && request === undefined) this.withheld.add(path);
     if (status >= 200 && status < 300) return body;
     const error = new Error(`The API server answered to ${path} with HTTP ${status}: ${printable(messageIn(body))}`);
     throw Object.assign(error, { status });
@@ -202,6 +210,11 @@ export class ClusterApi {
 
 /** The HTTP status of the API server's answer; undefined if the request failed otherwise. */
 export const statusOf = (error: unknown): number | undefined => (error as { readonly status?: number }).status;
+
+/** For `catch` of a patch whose object may have been deleted meanwhile. */
+export function ignoreMissing(error: unknown): void {
+  if (statusOf(error) !== 404) throw error;
+}
 
 /** The message of the API server's error, a `Status` object, or the beginning of another answer. */
 function messageIn(body: string): string {

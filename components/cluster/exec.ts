@@ -50,13 +50,20 @@ export async function execute(route: Route, place: Place, command: Command): Pro
         const socket = opened as EventTarget & { terminate(): void };
         socket.addEventListener("close", () => reject(new Error("the connection to the container was lost")));
         limit.addEventListener("abort", () => socket.terminate());
-      }, reject);
+      })
+      .catch((error: unknown) => reject(withStatus(error as Error)));
   });
   stdout.end();
   stderr.end();
   const [printed, messages] = await output;
   if (status === "Success") return printed;
   throw new Error(printable(messages.trim() || message || "the command failed"));
+}
+
+/** The WebSocket library has the HTTP status of a refusal only in its message. */
+function withStatus({ message }: Error): Error {
+  const status = /server response: (\d+)$/.exec(message)?.[1];
+  return Object.assign(new Error(message), status && { status: Number(status) });
 }
 
 const noAnswer = ({ namespace, pod, container }: Place, purpose: string, timeoutMs: number) =>

@@ -3,7 +3,7 @@
  * and a refresh does not see what others add to a selector. An annotation makes Pulumi apply such an object again.
  */
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterApi, List, ObjectReference } from "../cluster/api.ts";
+import type { ClusterApi, List, LiveObject, ObjectReference } from "../cluster/api.ts";
 import { deleteAndWait } from "../cluster/deletion.ts";
 import { log } from "../contract/messages.ts";
 import { isOfDataLayer } from "../contract/names.ts";
@@ -29,7 +29,19 @@ export type ObservedObjects = Readonly<Record<string, readonly Observed[] | unde
 export async function observeObjects(api: ClusterApi): Promise<ObservedObjects> {
   const read = async ([kind, path]: [string, string]) =>
     [kind, (await api.lookUp<List<Observed>>(path)).object?.items] as const;
-  return Object.fromEntries(await Promise.all(Object.entries(lists).map(read)));
+  const observed = Object.fromEntries(await Promise.all(Object.entries(lists).map(read)));
+  observed["HorizontalPodAutoscaler"] ??= await inferAutoscalers(api);
+  return observed;
+}
+
+/** For a user who may not list autoscalers: one that has scaled a Deployment is among its field managers. */
+async function inferAutoscalers(api: ClusterApi): Promise<readonly Observed[]> {
+  const deployments = await api.itemsAt<LiveObject>("/apis/apps/v1/namespaces/nx-persistent/deployments");
+  return deployments.flatMap(({ metadata: { name, namespace = "", managedFields = [] } }) =>
+    managedFields.some(({ manager, subresource }) => manager === "kube-controller-manager" && subresource === "scale")
+      ? [{ metadata: { namespace }, spec: { scaleTargetRef: { kind: "Deployment", name } } }]
+      : [],
+  );
 }
 
 type Declared = Observed & { readonly kind?: string };

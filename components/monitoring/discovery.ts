@@ -1,23 +1,32 @@
+import type { V1APIResourceList } from "@kubernetes/client-node";
+import { setCommand } from "../settings/commands.ts";
 import { monitoringInUse, type Settings } from "../settings/index.ts";
 import type { ClusterApi } from "../cluster/api.ts";
+import { Refusal } from "../contract/messages.ts";
 
-/** Kinds of the Prometheus operator that tell it what to read, and when to call somebody. */
-const kinds = ["podmonitors", "prometheusrules"].map((plural) => `${plural}.monitoring.coreos.com`);
+const group = "monitoring.coreos.com";
 
-/** Whether the cluster knows each of them. */
-export const operatorKinds = (cluster: ClusterApi) =>
-  Promise.all(
-    kinds.map(async (kind) => {
-      const { state } = await cluster.lookUp(`/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${kind}`);
-      return { kind, state };
-    }),
-  );
+/** Whether the cluster serves each kind of the Prometheus operator. Unlike CRDs, API discovery is open to every user. */
+export async function operatorKinds(cluster: ClusterApi) {
+  const { state, object } = await cluster.lookUp<V1APIResourceList>(`/apis/${group}/v1`);
+  return ["podmonitors", "prometheusrules"].map((plural) => {
+    const isMissing = object?.resources.every(({ name }) => name !== plural);
+    return { kind: `${plural}.${group}`, state: isMissing ? "absent" : state };
+  });
+}
 
 /** The settings with the way to find metrics that fits the cluster, unless they choose one. */
 export async function withDiscovery(cluster: ClusterApi, settings: Settings): Promise<Settings> {
   const { monitoring } = settings;
   if (monitoringInUse(monitoring) === undefined || monitoring.discovery !== undefined) return settings;
-  const known = (await operatorKinds(cluster)).every(({ state }) => state === "found");
+  const kinds = await operatorKinds(cluster);
+  if (kinds.some(({ state }) => state === "withheld")) {
+    throw new Refusal(
+      `This user of the cluster may not read /apis/${group}/v1, and a wrong guess would delete the alerts. With the Prometheus ` +
+        `operator, run ${setCommand("monitoring.discovery", "pod-monitors")}; without it, set \`annotations\``,
+    );
+  }
+  const known = kinds.every(({ state }) => state === "found");
   const discovery = known ? "pod-monitors" : "annotations";
   return { ...settings, monitoring: { ...monitoring, discovery } };
 }

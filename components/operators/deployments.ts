@@ -1,4 +1,4 @@
-import type { ClusterApi } from "../cluster/api.ts";
+import type { ClusterApi, List } from "../cluster/api.ts";
 import type { Operator } from "./catalog.ts";
 
 interface Variable {
@@ -32,12 +32,17 @@ export const titleOf = ({ metadata: { namespace, name } }: Deployment) => `${nam
 export const deploymentAt = (cluster: ClusterApi, namespace: string, name: string) =>
   cluster.lookUp<Deployment>(`/apis/apps/v1/namespaces/${namespace}/deployments/${name}`);
 
-/** An operator's Deployments, whatever their names, in all namespaces. */
-export async function deploymentsOf(cluster: ClusterApi, { labels }: Operator): Promise<readonly Deployment[]> {
+/** An operator's Deployments, whatever their names, in all namespaces; undefined if this user may not list them. */
+export async function deploymentsOf(
+  cluster: ClusterApi,
+  { labels }: Operator,
+): Promise<readonly Deployment[] | undefined> {
   const lists = labels.map((selector) =>
-    cluster.itemsAt<Deployment>(`/apis/apps/v1/deployments?labelSelector=${encodeURIComponent(selector)}`),
+    cluster.lookUp<List<Deployment>>(`/apis/apps/v1/deployments?labelSelector=${encodeURIComponent(selector)}`),
   );
-  return (await Promise.all(lists)).flat();
+  const answers = await Promise.all(lists);
+  if (answers.some(({ state }) => state === "withheld")) return undefined;
+  return answers.flatMap(({ object }) => object?.items ?? []);
 }
 
 /**

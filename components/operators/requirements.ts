@@ -121,6 +121,8 @@ async function configuredWatch(cluster: ClusterApi, { metadata, spec }: Deployme
   if (name === undefined) return undefined;
   const path = `/api/v1/namespaces/${metadata.namespace}/configmaps/${name.slice(option.length)}`;
   const found = await cluster.lookUp<{ readonly data?: Readonly<Record<string, string>> }>(path);
+  // Unknown: there is no ground for a refusal.
+  if (found.state === "withheld") return "*";
   return found.object?.data?.["WATCH_NAMESPACE"];
 }
 
@@ -172,6 +174,7 @@ async function missingOperator(
   const configured = await deploymentAt(cluster, namespace, name);
   if (configured.state === "withheld") return { findings };
   const others = configured.state === "absent" ? await deploymentsOf(cluster, operator) : [];
+  if (others === undefined) return { findings };
   const deployment = configured.object ?? others.find(({ metadata }) => metadata.namespace === namespace);
   if (deployment === undefined) {
     const missing = `${setting}: there is no Deployment ${name} in namespace ${namespace}`;

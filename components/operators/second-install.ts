@@ -1,6 +1,6 @@
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
-import { refused, type Finding } from "../cluster/finding.ts";
+import { error, refused, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { isOfDataLayer } from "../contract/names.ts";
 import { operators, type Operator } from "./catalog.ts";
@@ -13,14 +13,19 @@ import { deploymentAt, deploymentsOf, titleOf, type Deployment } from "./deploym
 export async function checkInstalls(cluster: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
   const installed = operators.filter(({ isInstalled }) => isInstalled(settings));
   const findings = installed.map(async (operator) => {
-    const { object: own } = await deploymentAt(cluster, operator.namespace, operator.deployment);
+    const { state, object: own } = await deploymentAt(cluster, operator.namespace, operator.deployment);
     if (isOfDataLayer(own?.metadata.labels)) return [];
     const all = own ? [own] : await deploymentsOf(cluster, operator);
+    if (all === undefined) return state === "absent" ? [error(unknown(operator))] : [];
     const other = all.find(({ metadata }) => !isOfDataLayer(metadata.labels));
     return other === undefined ? [] : [refused(useIt(operator, other))];
   });
   return (await Promise.all(findings)).flat();
 }
+
+const unknown = ({ title }: Operator) =>
+  `${title} would be installed, and this user may not look for another installation. Run this update as a user who may list ` +
+  "Deployments in all namespaces";
 
 const set = (key: string, value: string) => setCommand(`operators.${key}`, value);
 

@@ -21,10 +21,12 @@ const same = (a: readonly unknown[], b: readonly unknown[]) => JSON.stringify(a)
 /** Only operators and their pods reach the API server. */
 const hasOperators = (settings: Settings) => usesCloudNativePg(settings) || usesStrimzi(settings);
 
+const endpointsOf = (cluster: ClusterApi) =>
+  cluster.lookUp<EndpointSlice>("/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes");
+
 /** What of the API server is outside of these: its addresses and ports behind the Service `kubernetes`. */
 async function outside(cluster: ClusterApi, { cidrs, ports }: ApiServer): Promise<ApiServer> {
-  const path = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes";
-  const { object: slice } = await cluster.lookUp<EndpointSlice>(path);
+  const { object: slice } = await endpointsOf(cluster);
   const allowed = new BlockList();
   for (const [address = "", prefix] of cidrs.map((cidr) => cidr.split("/"))) allowed.addSubnet(address, Number(prefix));
   const addresses = (slice?.endpoints ?? []).flatMap((endpoint) => endpoint.addresses);
@@ -38,10 +40,12 @@ async function outside(cluster: ClusterApi, { cidrs, ports }: ApiServer): Promis
 export async function withApiServer(cluster: ClusterApi, settings: Settings): Promise<Settings> {
   if (!hasOperators(settings)) return settings;
   const { cidrs, ports } = settings.cluster.apiServer;
-  const more = await outside(cluster, settings.cluster.apiServer);
+  // A user who may not look them up keeps those that an earlier update has opened.
+  const kept = (await endpointsOf(cluster)).state === "withheld" ? await inForce(cluster, settings) : undefined;
+  const more = kept ?? (await outside(cluster, settings.cluster.apiServer));
   const apiServer = {
-    cidrs: same(cidrs, defaults.cidrs) ? [...cidrs, ...more.cidrs] : cidrs,
-    ports: same(ports, defaults.ports) ? [...ports, ...more.ports] : ports,
+    cidrs: same(cidrs, defaults.cidrs) ? [...new Set([...cidrs, ...more.cidrs])] : cidrs,
+    ports: same(ports, defaults.ports) ? [...new Set([...ports, ...more.ports])] : ports,
   };
   return { ...settings, cluster: { ...settings.cluster, apiServer } };
 }

@@ -18,7 +18,7 @@ export async function checkCloudNativePgVersion(
   const { version, namespace } = settings.operators.cloudNativePg;
   const isOurs = installsOperators(settings);
   const others = isOurs ? [] : await deploymentsOf(cluster, cloudNativePg);
-  const existing = others.find(({ metadata }) => metadata.namespace === namespace);
+  const existing = others?.find(({ metadata }) => metadata.namespace === namespace);
   if ((isOurs ? version : existing && versionOf(imageOf(existing))) !== "1.30.0") return [];
   const fix = isOurs
     ? `Raise it, and the tag of images.cloudNativePg: ${setCommand("operators.cloudNativePg.version", "1.30.2")}`

@@ -2,7 +2,7 @@ import type { V1EndpointSlice } from "@kubernetes/client-node";
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import { refused, warning, type Finding } from "../cluster/finding.ts";
-import type { ClusterApi } from "../cluster/api.ts";
+import type { ClusterApi, List } from "../cluster/api.ts";
 import { namespaceOf, policiesInForce } from "./live.ts";
 
 interface DaemonSet {
@@ -20,10 +20,10 @@ async function rulesInForce(cluster: ClusterApi) {
 
 /** Refuses settings that lead to no name server, where the policies in force lead to one. */
 export async function checkDnsPods(cluster: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
+  const slicesIn = (namespace: string) =>
+    cluster.lookUp<List<V1EndpointSlice>>(`/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`);
   const answersAt = async (namespace: string, ports: readonly unknown[]) => {
-    const slices = await cluster.itemsAt<V1EndpointSlice>(
-      `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`,
-    );
+    const slices = (await slicesIn(namespace)).object?.items ?? [];
     return slices
       .flatMap((slice) => slice.ports ?? [])
       .find(({ protocol, port }) => protocol === "UDP" && ports.includes(port));
@@ -33,7 +33,7 @@ export async function checkDnsPods(cluster: ClusterApi, settings: Settings): Pro
   const { dns } = settings.cluster;
   if (namespace === undefined || (await answersAt(dns.namespace, dns.ports))) return [];
   const server = await answersAt(namespace, pods?.ports?.map(({ port }) => port) ?? []);
-  if (server === undefined) return [];
+  if (server === undefined || (await slicesIn(dns.namespace)).state === "withheld") return [];
   const fix =
     namespace === dns.namespace
       ? setCommand(["cluster", "dns", "ports", dns.ports.length], String(server.port))

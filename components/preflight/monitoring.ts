@@ -12,7 +12,7 @@ async function isRead(cluster: ClusterApi): Promise<boolean> {
   // The client library's model has another name for `from`.
   const [rule] = (policy?.spec?.ingress ?? []) as readonly { readonly from?: readonly object[] }[];
   const namespace = namespaceOf(rule?.from?.[0]);
-  return namespace !== undefined && (await cluster.lookUp(`/api/v1/namespaces/${namespace}`)).state === "found";
+  return namespace !== undefined && (await cluster.lookUp(`/api/v1/namespaces/${namespace}`)).state !== "absent";
 }
 
 /** Whether the cluster has the Prometheus of the settings, and knows the kinds of objects that tell it what to read. */

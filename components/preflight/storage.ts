@@ -74,10 +74,9 @@ async function missingClass(cluster: ClusterApi, wanted: string, isNew: boolean)
   const { object: list } = await cluster.lookUp<List<StorageClass>>(classes);
   if (!list || list.items.some(({ metadata }) => metadata.name === wanted)) return [];
   // Volumes that somebody made by hand need no such object, only its name.
-  const volumes = await cluster.itemsAt<{ readonly spec: { readonly storageClassName?: string } }>(
-    "/api/v1/persistentvolumes",
-  );
-  if (volumes.some(({ spec }) => spec.storageClassName === wanted)) return [];
+  const volumes =
+    await cluster.lookUp<List<{ readonly spec: { readonly storageClassName?: string } }>>("/api/v1/persistentvolumes");
+  if (volumes.object?.items.some(({ spec }) => spec.storageClassName === wanted)) return [];
   const known = list.items.map((each) => `${each.metadata.name}${isDefault(each) ? " (default)" : ""}`);
   const best = (list.items.find(isDefault) ?? list.items[0])?.metadata.name;
   const fix =
@@ -85,7 +84,7 @@ async function missingClass(cluster: ClusterApi, wanted: string, isNew: boolean)
       ? "The cluster has none: install a storage driver"
       : `The cluster has ${known.join(", ")}. Choose one with ${setClass(best)}`;
   const text = `cluster.storageClass: there is no StorageClass ${wanted}, so that new volumes would wait for ever. ${fix}`;
-  return [isNew ? error(text) : warning(text)];
+  return [isNew && volumes.state !== "withheld" ? error(text) : warning(text)];
 }
 
 /** Which claims belong to a planned resource, and the size that it wants for them. */

@@ -1,5 +1,5 @@
 /** Gives the running pods of hand-made servers the labels by which this program's Services and network policies know them. */
-import type { ClusterApi, LiveObject, PatchOperation } from "../../cluster/api.ts";
+import { ignoreMissing, type ClusterApi, type LiveObject, type PatchOperation } from "../../cluster/api.ts";
 import { isOfDataLayer } from "../../contract/names.ts";
 
 type Labels = Readonly<Record<string, string>>;
@@ -79,4 +79,4 @@ async function ownedBy(api: ClusterApi, owner: LiveObject, apiVersion: string, k
 }
 
 const labelAll = (api: ClusterApi, pods: readonly Owned[], labels: Labels) =>
-  Promise.all(pods.map((pod) => api.patch(pod, added("/metadata", labels))));
+  Promise.all(pods.map((pod) => api.patch(pod, added("/metadata", labels)).catch(ignoreMissing)));

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterApi } from "../../cluster/api.ts";
+import { statusOf, type ClusterApi } from "../../cluster/api.ts";
 import type { ServerName } from "../../settings/index.ts";
 import { roleOf, type Server } from "./live-primary.ts";
 import { otherServer } from "./pods.ts";
@@ -12,8 +12,14 @@ const usableSlots =
  * Slots that consumers of changes could go on with after a failover; undefined if the server does not answer. One that hangs is no
  * reason against the switch, which restarts it.
  */
-const slotsOn = (api: ClusterApi, name: ServerName): Promise<readonly string[] | undefined> =>
-  queryOn(api, name, "list its replication slots", usableSlots).catch(() => undefined);
+export const slotsOn = (api: ClusterApi, name: ServerName): Promise<readonly string[] | undefined> =>
+  queryOn(api, name, "list its replication slots", usableSlots).catch((error: unknown) => {
+    if (statusOf(error) !== 403) return undefined;
+    throw new Error(
+      `This user of the cluster may not run commands in ${name}, so the replication slots cannot be checked before the switch. ` +
+        "Grant get and create on pods/exec in namespace nx-persistent",
+    );
+  });
 
 /**
  * Refuses to switch the servers' roles before the standby has copies of the primary's slots, which takes a minute or two after

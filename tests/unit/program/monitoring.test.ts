@@ -9,23 +9,32 @@ import { clusterAnswering } from "./cluster.ts";
 const settingsWith = (monitoring: object) =>
   readSettings("layer", { "layer:cluster": '{"context":"any"}', "layer:monitoring": JSON.stringify(monitoring) });
 
+const resources = [{ name: "podmonitors" }, { name: "prometheusrules" }];
+
 /** A cluster that has the objects whose paths match. */
 const clusterWith = (existing: RegExp, otherwise = 404) =>
   clusterAnswering((path) =>
-    Promise.resolve(existing.test(path) ? { status: 200, body: "{}" } : { status: otherwise, body: "" }),
+    Promise.resolve(
+      existing.test(path) ? { status: 200, body: JSON.stringify({ resources }) } : { status: otherwise, body: "" },
+    ),
   );
 
 test.each([
   {
     cluster: "with the Prometheus operator",
-    reader: clusterWith(/monitoring\.coreos\.com$/),
+    reader: clusterWith(/monitoring\.coreos\.com\/v1$/),
     discovery: "pod-monitors",
   },
   { cluster: "without it", reader: clusterWith(/namespaces/), discovery: "annotations" },
-  { cluster: "that does not tell", reader: clusterWith(/namespaces/, 403), discovery: "annotations" },
+  { cluster: "that forbids reading CRDs", reader: clusterWith(/com\/v1$/, 403), discovery: "pod-monitors" },
 ])("metrics are found by $discovery in a cluster $cluster", async ({ reader, discovery }) => {
   const { monitoring } = await withDiscovery(reader, settingsWith({ namespace: "monitoring" }));
   expect(monitoring.discovery).toBe(discovery);
+});
+
+test("a cluster that forbids API discovery too needs the setting", async () => {
+  const discovered = withDiscovery(clusterWith(/nothing/, 403), settingsWith({ namespace: "monitoring" }));
+  await expect(discovered).rejects.toThrow("monitoring.discovery pod-monitors");
 });
 
 test("a Prometheus that does not exist is told, and kinds that a setting needs", async () => {

@@ -43,7 +43,10 @@ const server = https.createServer({ key, cert, ca: authority.certificate, reques
   response.writeHead(isExpired ? 401 : request.url === "/api/v1" ? 200 : (statuses.shift() ?? 200));
   response.end(JSON.stringify({ resources: [{ kind: "Node", name: "nodes" }] }));
 });
-server.on("upgrade", answerCommand);
+server.on("upgrade", (request, socket) => {
+  if (request.headers.authorization === "Bearer expired") socket.end("HTTP/1.1 401 Unauthorized\r\n\r\n");
+  else answerCommand(request, socket);
+});
 
 /** The only way to the server by a name. */
 const proxy = http.createServer().on("connection", (socket) => socket.unref());
@@ -80,6 +83,8 @@ const node = { apiVersion: "v1", kind: "Node", metadata: { name: "one" } };
 const calls = {
   read: 'lookUp("/api/v1/nodes").then(({ state }) => state)',
   change: `create(${JSON.stringify(node)}).then(() => "created")`,
+  patch: `patch(${JSON.stringify(node)}, [])`,
+  deletion: `delete(${JSON.stringify(node)}, "Background").then(() => "gone")`,
   command: 'execute({ namespace: "a", pod: "b", container: "c" }, { argv: ["psql"] })',
 };
 
@@ -100,6 +105,9 @@ test.each<[keyof typeof calls, number[], string]>([
   ["read", [429, 503], "HTTP 503"],
   ["read", [reset, reset], "found"],
   ["change", [reset], "does not answer"],
+  ["change", [404], "HTTP 404"],
+  ["patch", [404], "HTTP 404"],
+  ["deletion", [404], "gone"],
   ["change", [429], "created"],
   ["change", [500], "HTTP 500"],
 ])("a %s that gets %j ends with: %s", async (call, answers, result) => {
@@ -110,6 +118,8 @@ test.each<[keyof typeof calls, number[], string]>([
 test("credentials that were renewed in the file are used", async () => {
   configure(addressOf(server), "expired");
   expect(await resultOf(calls.read)).toBe("found");
+  configure(addressOf(server), "expired");
+  expect(await resultOf(calls.command)).toBe("a slot");
 });
 
 test("a kind that the cluster learns later is found", async () => {

@@ -1,12 +1,31 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterApi, ObjectReference } from "../cluster/api.ts";
+import type { V1Pod } from "@kubernetes/client-node";
+import { ignoreMissing, withLabels, type ClusterApi, type ObjectReference } from "../cluster/api.ts";
 import { until } from "../cluster/until.ts";
 import { log, Refusal } from "../contract/messages.ts";
 import { stamp } from "./repairs.ts";
 import { lastingObstacle, patience, type Workload } from "./stalled.ts";
 
-const waiting = { ...patience, timeoutMs: 20 * 60 * 1000 };
+const MINUTE_MS = 60_000;
+
+/** `timeoutMs` is the time without progress. */
+const waiting = { ...patience, timeoutMs: 20 * MINUTE_MS };
+
+/** How long the startup probes let a pod load its data. */
+function startupMs({ spec }: Workload): number {
+  const probes = (spec?.template.spec?.containers ?? []).flatMap(({ startupProbe }) => startupProbe ?? []);
+  return Math.max(
+    0,
+    ...probes.map(({ periodSeconds = 10, failureThreshold = 3 }) => periodSeconds * failureThreshold * 1000),
+  );
+}
+
+/** The provider's limit is for the whole rollout, so it must allow for each pod to take all its time. */
+export function providerTimeout(workload: Workload): string {
+  const pods = Math.max(workload.spec?.replicas ?? 1, 1);
+  return `${Math.ceil((pods * (waiting.timeoutMs + startupMs(workload))) / MINUTE_MS) + 5}m`;
+}
 
 /** A label that ends the provider's wait, for the moment until the update fails. */
 const givenUp = "bana.data/given-up";
@@ -64,7 +83,8 @@ export function awaitRollouts(api: ClusterApi): pulumi.ResourceTransformation {
     if (!hasRollout || metadata?.annotations?.["pulumi.com/skipAwait"] === "true") return undefined;
     const annotations = { ...metadata?.annotations, [waitFor]: endOfWait(metadata?.annotations) };
     const hooks = { beforeCreate: [before], beforeUpdate: [before], afterCreate: [after], afterUpdate: [after] };
-    const customTimeouts = { ...opts.customTimeouts, create: "25m", update: "25m" };
+    const timeout = providerTimeout(props);
+    const customTimeouts = { ...opts.customTimeouts, create: timeout, update: timeout };
     return {
       props: { ...props, metadata: { ...metadata, annotations } },
       opts: pulumi.mergeOptions(opts, { hooks, customTimeouts }),
@@ -102,27 +122,55 @@ export async function watch(api: ClusterApi, object: ObjectReference, state: Wat
 async function mark(api: ClusterApi, object: ObjectReference, value: "true" | undefined): Promise<void> {
   const { metadata } = (await api.read<Workload>(object)) ?? {};
   if (metadata === undefined || metadata.labels?.[givenUp] === value) return;
-  await api.patch(object, [{ op: "add", path: "/metadata/labels", value: { ...metadata.labels, [givenUp]: value } }]);
+  const labels = { ...metadata.labels, [givenUp]: value };
+  await api.patch(object, [{ op: "add", path: "/metadata/labels", value: labels }]).catch(ignoreMissing);
 }
 
-/** @throws Refusal with the cause, if the time is up or an obstacle stays */
+/** @throws Refusal with the cause, if there is no progress for too long or an obstacle stays */
 export async function untilRolledOut(api: ClusterApi, object: ObjectReference, limits = waiting): Promise<void> {
   const { name, namespace = "" } = object.metadata;
   const failed = (cause: string) => new Refusal(`${object.kind} ${namespace}/${name} did not roll out: ${cause}`);
   const obstacleOf = lastingObstacle(api, limits);
   let told: string | undefined;
-  const pending = await until(async () => {
-    const live = await api.read<Workload>(object);
-    if (live === undefined) throw failed(deleted);
-    const reason = pendingRollout(live);
-    if (reason === undefined || reason === unobserved) return reason;
-    if (reason !== told) void log.status(`waiting for ${object.kind} ${namespace}/${name}: ${reason}`);
-    told = reason;
-    const obstacle = await obstacleOf(live);
-    if (obstacle !== undefined) throw failed(obstacle);
-    return reason;
-  }, limits);
-  if (pending !== undefined) throw failed(`${pending}. See \`kubectl describe pods --namespace ${namespace} ${name}\``);
+  const isStuck = stuckRollout(api, limits.timeoutMs);
+  await until(
+    async () => {
+      const live = await api.read<Workload>(object);
+      if (live === undefined) throw failed(deleted);
+      const reason = pendingRollout(live);
+      if (reason === undefined) return undefined;
+      if (reason !== told && reason !== unobserved)
+        void log.status(`waiting for ${object.kind} ${namespace}/${name}: ${reason}`);
+      told = reason;
+      const obstacle = reason === unobserved ? undefined : await obstacleOf(live);
+      if (obstacle !== undefined) throw failed(obstacle);
+      if (await isStuck(live))
+        throw failed(`${reason}. See \`kubectl describe pods --namespace ${namespace} ${name}\``);
+      return reason;
+    },
+    { pollMs: limits.pollMs },
+  );
+}
+
+/** Makes a function to call at each poll. Progress is a status that was not seen before, so a flapping pod makes none. */
+function stuckRollout(api: ClusterApi, timeoutMs: number): (live: Workload) => Promise<boolean> {
+  const seen = new Set<string>();
+  let since = 0;
+  return async (live) => {
+    const { observedGeneration, replicas, updatedReplicas, readyReplicas } = live.status ?? {};
+    const stage = [observedGeneration, replicas, updatedReplicas, readyReplicas].join();
+    if (!seen.has(stage)) since = Date.now();
+    seen.add(stage);
+    const idleMs = Date.now() - since;
+    if (idleMs <= timeoutMs) return false;
+    if (idleMs >= startupMs(live)) return true;
+    // Only a running pod can be loading data.
+    const pods = await api.pods<V1Pod>(
+      live.metadata?.namespace ?? "",
+      withLabels(live.spec?.selector.matchLabels ?? {}),
+    );
+    return pods.length === 0 || pods.some(({ status }) => status?.phase !== "Running");
+  };
 }
 
 const deleted = "somebody has deleted it";

@@ -1,7 +1,7 @@
-import { beforeAll, expect, jest, test } from "@jest/globals";
+import { afterEach, beforeAll, describe, expect, jest, test } from "@jest/globals";
 import { log } from "../../../components/contract/messages.ts";
 import { endIfHopeless } from "../../../components/kubernetes/hopeless-jobs.ts";
-import { endOfWait, untilRolledOut, watch } from "../../../components/kubernetes/rollout.ts";
+import { endOfWait, providerTimeout, untilRolledOut, watch } from "../../../components/kubernetes/rollout.ts";
 import { clusterWith, type TestObject } from "./cluster.ts";
 import { named } from "./preflight.ts";
 
@@ -10,7 +10,7 @@ beforeAll(() => {
 });
 
 const workload = (kind: string, status: object) =>
-  named("apps/v1", kind, "shop/one", { spec: { selector: { matchLabels: { app: "one" } } }, status });
+  named("apps/v1", kind, "shop/one", { spec: { template: {}, selector: { matchLabels: { app: "one" } } }, status });
 const set = (status: object = {}) => workload("StatefulSet", { replicas: 1, updateRevision: "new", ...status });
 
 function pod(revision: Record<string, string>, status: object, creationTimestamp = ""): TestObject {
@@ -109,4 +109,35 @@ test.each([
   const patch = jest.spyOn(api, "patch").mockResolvedValue();
   await endIfHopeless(api, job, { hopelessMs: 0, pollMs: 1 });
   expect(patch).toHaveBeenCalledTimes(patches);
+});
+
+describe("a rollout of nine pods that may each load for an hour", () => {
+  const containers = [{ name: "server", startupProbe: { periodSeconds: 1, failureThreshold: 3600 } }];
+  const spec = { replicas: 9, selector: { matchLabels: { app: "one" } }, template: { spec: { containers } } };
+
+  afterEach(() => jest.spyOn(Date, "now").mockRestore());
+
+  /** How and when the wait ends, on a clock that advances five minutes with each poll. */
+  async function end(phase: string, statusAt: (minutes: number) => object): Promise<string> {
+    let minutes = -5;
+    jest.spyOn(Date, "now").mockImplementation(() => minutes * 60_000);
+    const status = { toJSON: () => ({ replicas: 9, ...statusAt((minutes += 5)) }) };
+    const object = named("apps/v1", "StatefulSet", "shop/one", { spec, status });
+    const api = clusterWith([object, { ...pod(updated, {}), status: { phase } }]);
+    return untilRolledOut(api, object, { timeoutMs: 20 * 60_000, hopelessMs: 0, pollMs: 0 }).then(
+      () => `complete after ${minutes}`,
+      () => `failed after ${minutes}`,
+    );
+  }
+
+  test("goes on as long as it makes progress, within the provider's limit", async () => {
+    const steady = (minutes: number) => ({ updatedReplicas: Math.floor(minutes / 50), readyReplicas: 9 });
+    expect(await end("Running", steady)).toBe("complete after 450");
+    expect(parseInt(providerTimeout({ spec }))).toBeGreaterThan(9 * 60);
+  });
+
+  test("fails after 20 minutes with a pending pod, and after that hour with a flapping one", async () => {
+    expect(await end("Pending", () => ({}))).toBe("failed after 25");
+    expect(await end("Running", (minutes) => ({ readyReplicas: 7 + (minutes % 2) }))).toBe("failed after 65");
+  });
 });

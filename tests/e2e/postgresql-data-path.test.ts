@@ -94,8 +94,13 @@ describe("a client in nx-backend", () => {
     try {
       expect(await query(client, reports, "select current_user")).toBe("reports");
       expect((await tryQuery(client, { ...reports, password: "wrong" }, "select 1")).code).not.toBe(0);
-      await sql(primary, "alter role reports valid until '2020-01-01'");
-      expect((await tryQuery(client, reports, "select 1")).code).not.toBe(0);
+      for (const change of ["valid until '2020-01-01'", "valid until 'infinity' password null"]) {
+        await sql(primary, `alter role reports ${change}`);
+        // PgBouncer takes a null for `md5`. The pooler itself must refuse: it still has the role's server connections.
+        for (const password of [reports.password, "md5"]) {
+          expect((await tryQuery(client, { ...reports, password }, "select 1")).stderr).toContain("no such user");
+        }
+      }
     } finally {
       await sql(primary, "drop role reports");
     }

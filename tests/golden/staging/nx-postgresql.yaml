@@ -28,7 +28,8 @@ ConfigMap nx-persistent/nx-pgbouncer:
       ; Other roles are looked up in the server, in a database where the application can create nothing.
       auth_user = postgres
       auth_dbname = postgres
-      auth_query = select rolname, case when rolvaliduntil operator(pg_catalog.<) pg_catalog.now() then null else rolpassword end from pg_catalog.pg_authid where rolname operator(pg_catalog.=) $1 and rolcanlogin
+      ; No row for a role that has expired or has no password: PgBouncer takes a null for the password `md5`.
+      auth_query = select rolname, rolpassword from pg_catalog.pg_authid where rolname operator(pg_catalog.=) $1 and rolcanlogin and rolpassword is not null and (rolvaliduntil is null or rolvaliduntil operator(pg_catalog.>=) pg_catalog.now())
       ; May use the admin console: SHOW, PAUSE, RESUME, RECONNECT.
       admin_users = postgres
 
@@ -128,7 +129,7 @@ Deployment nx-persistent/nx-pgbouncer:
       metadata:
         annotations:
           checksum/app: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
-          checksum/files: f2d5d47d28d4cd5d814905b77a49a2abc7dfedd321dd0bee51c77134f39f8ff6
+          checksum/files: 35f4dc7fe24d9a1ebc2a8a5f7399d06d7003716efa8753ce43206de0c9171f0c
           checksum/superuser: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
         labels:
           app.kubernetes.io/managed-by: pulumi

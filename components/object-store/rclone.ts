@@ -29,6 +29,10 @@ export function rcloneEnvironment(
     ...(virtualHosted && { RCLONE_CONFIG_STORE_FORCE_PATH_STYLE: "false" }),
     ...(encryption !== "bucket" && { RCLONE_CONFIG_STORE_SERVER_SIDE_ENCRYPTION: encryption }),
     ...(kmsKeyId !== undefined && { RCLONE_CONFIG_STORE_SSE_KMS_KEY_ID: kmsKeyId }),
+    // A bucket may encrypt with KMS by default, and then its ETags are no MD5 sums. The store still checks each upload by its
+    // Content-MD5, and download.sh checks SHA256SUMS.
+    RCLONE_IGNORE_CHECKSUM: "true",
+    RCLONE_CONFIG_STORE_USE_MULTIPART_ETAG: "false",
     // The login need not be allowed to create buckets.
     RCLONE_CONFIG_STORE_NO_CHECK_BUCKET: "true",
     ...(secret === undefined

@@ -79,6 +79,10 @@ CronJob nx-broker/nx-redis-backup (not in staging):
                     value: us-east-1
                   - name: RCLONE_CONFIG_STORE_ENDPOINT
                     value: https://s3.example.com
+                  - name: RCLONE_IGNORE_CHECKSUM
+                    value: "true"
+                  - name: RCLONE_CONFIG_STORE_USE_MULTIPART_ETAG
+                    value: "false"
                   - name: RCLONE_CONFIG_STORE_NO_CHECK_BUCKET
                     value: "true"
                   - name: RCLONE_CONFIG_STORE_ACCESS_KEY_ID
@@ -281,6 +285,10 @@ CronJob nx-broker/nx-redis-restore (not in staging):
                     value: us-east-1
                   - name: RCLONE_CONFIG_STORE_ENDPOINT
                     value: https://s3.example.com
+                  - name: RCLONE_IGNORE_CHECKSUM
+                    value: "true"
+                  - name: RCLONE_CONFIG_STORE_USE_MULTIPART_ETAG
+                    value: "false"
                   - name: RCLONE_CONFIG_STORE_NO_CHECK_BUCKET
                     value: "true"
                   - name: RCLONE_CONFIG_STORE_ACCESS_KEY_ID

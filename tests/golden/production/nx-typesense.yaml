@@ -100,6 +100,10 @@ CronJob nx-search/nx-typesense-backup (not in staging):
                     value: us-east-1
                   - name: RCLONE_CONFIG_STORE_ENDPOINT
                     value: https://s3.example.com
+                  - name: RCLONE_IGNORE_CHECKSUM
+                    value: "true"
+                  - name: RCLONE_CONFIG_STORE_USE_MULTIPART_ETAG
+                    value: "false"
                   - name: RCLONE_CONFIG_STORE_NO_CHECK_BUCKET
                     value: "true"
                   - name: RCLONE_CONFIG_STORE_ACCESS_KEY_ID
@@ -209,6 +213,10 @@ CronJob nx-search/nx-typesense-backup (not in staging):
                     value: us-east-1
                   - name: RCLONE_CONFIG_STORE_ENDPOINT
                     value: https://s3.example.com
+                  - name: RCLONE_IGNORE_CHECKSUM
+                    value: "true"
+                  - name: RCLONE_CONFIG_STORE_USE_MULTIPART_ETAG
+                    value: "false"
                   - name: RCLONE_CONFIG_STORE_NO_CHECK_BUCKET
                     value: "true"
                   - name: RCLONE_CONFIG_STORE_ACCESS_KEY_ID
@@ -342,6 +350,10 @@ CronJob nx-search/nx-typesense-restore (not in staging):
                     value: us-east-1
                   - name: RCLONE_CONFIG_STORE_ENDPOINT
                     value: https://s3.example.com
+                  - name: RCLONE_IGNORE_CHECKSUM
+                    value: "true"
+                  - name: RCLONE_CONFIG_STORE_USE_MULTIPART_ETAG
+                    value: "false"
                   - name: RCLONE_CONFIG_STORE_NO_CHECK_BUCKET
                     value: "true"
                   - name: RCLONE_CONFIG_STORE_ACCESS_KEY_ID
@@ -404,6 +416,10 @@ CronJob nx-search/nx-typesense-restore (not in staging):
                     value: us-east-1
                   - name: RCLONE_CONFIG_STORE_ENDPOINT
                     value: https://s3.example.com
+                  - name: RCLONE_IGNORE_CHECKSUM
+                    value: "true"
+                  - name: RCLONE_CONFIG_STORE_USE_MULTIPART_ETAG
+                    value: "false"
                   - name: RCLONE_CONFIG_STORE_NO_CHECK_BUCKET
                     value: "true"
                   - name: RCLONE_CONFIG_STORE_ACCESS_KEY_ID

@@ -1,5 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from "@jest/globals";
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { createServer, request } from "node:http";
+import type { AddressInfo } from "node:net";
 import { ObjectStore } from "./object-store.ts";
 
 /** Older than the retention. */
@@ -81,4 +84,32 @@ test("backups are restored by their names, and the newest one without a name", a
     code: 1,
     output: expect.stringContaining("there is no backup 20200101T000000Z. The newest are: 20300102T030000Z") as unknown,
   });
+});
+
+test("a bucket that encrypts with KMS by default, and so has no MD5 sums as ETags, takes and returns a backup", async () => {
+  await store.start();
+  const sums: unknown[] = [];
+  const kms = createServer((incoming, outgoing) => {
+    const { method, headers, url = "" } = incoming;
+    const isPart = url.includes("partNumber");
+    if (method === "PUT") sums.push(headers["content-md5"]);
+    const forwarded = request(`${store.endpoint}${url}`, { method, headers }, (answer) => {
+      const etag = isPart ? undefined : answer.headers.etag?.replace(/[0-9a-f]{32}/, "f".repeat(32));
+      answer.pipe(outgoing.writeHead(answer.statusCode ?? 500, { ...answer.headers, ...(etag && { etag }) }));
+    });
+    incoming.pipe(forwarded);
+  });
+  await once(kms.listen(0, "127.0.0.1").unref(), "listening");
+  const variables = {
+    RCLONE_CONFIG_STORE_ENDPOINT: `http://127.0.0.1:${(kms.address() as AddressInfo).port}`,
+    // rclone checks the ETags of multipart uploads only with this provider.
+    RCLONE_CONFIG_STORE_PROVIDER: "AWS",
+    RCLONE_CONFIG_STORE_UPLOAD_CUTOFF: "1k",
+  };
+  const content = "multipart ".repeat(200);
+  expect(await store.backUp(content, variables)).toMatchObject({ code: 0 });
+  expect(sums).toEqual(Array(3).fill(expect.any(String)));
+  expect(await store.script("download.sh", { ...variables, FROM: "latest" })).toMatchObject({ code: 0 });
+  expect(readFileSync(store.path("backup/file"), "utf8")).toBe(content);
+  kms.close();
 });

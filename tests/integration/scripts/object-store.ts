@@ -121,11 +121,14 @@ export class ObjectStore {
   }
 
   /** Makes a backup of one file, and returns the message that its pod leaves. */
-  async backUp(content: string): Promise<CommandResult & { readonly result: string }> {
+  async backUp(
+    content: string,
+    variables: NodeJS.ProcessEnv = {},
+  ): Promise<CommandResult & { readonly result: string }> {
     writeFileSync(path.join(this.path("backup"), "file"), content);
     const digest = createHash("sha256").update(content).digest("hex");
     writeFileSync(path.join(this.path("backup"), "SHA256SUMS"), `${digest}  ./file\n`);
-    const ended = await this.script("upload.sh", { RETENTION: "30" });
+    const ended = await this.script("upload.sh", { RETENTION: "30", ...variables });
     return { ...ended, result: readFileSync(this.path("result"), "utf8") };
   }
 

@@ -1,30 +1,45 @@
-/** What no other test proves: that a data layer of a released version comes over as docs/upgrade.md says, with plain Pulumi. */
+/** A data layer of a released version comes over as docs/upgrade.md says, with plain Pulumi and the kubeconfigs that users have. */
 import { rmSync } from "node:fs";
 import { missing, none, removeApplication, startApplication, startWriting, written } from "./support/application.ts";
-import { destroyCompletely } from "./support/destroyed.ts";
 import { get, kubectl, type Named } from "./support/kubernetes.ts";
+import { anotherCluster, tunnelTo } from "./support/other-addresses.ts";
 import { primary, replica } from "./support/postgresql.ts";
 import { session } from "./support/session.ts";
-import { state } from "./support/stack.ts";
 import { User } from "./support/user.ts";
 
-/** The first release. A clone needs its history: `git fetch --unshallow`. */
-const released = "f1e2291";
+/** Newest first. A clone needs their history: `git fetch --unshallow`. */
+const releases = ["40dec98", "13e2e95", "f1e2291"] as const;
+const released = process.env["BANA_UPGRADE_FROM"] ?? releases[0];
+if (!releases.some((each) => each === released)) {
+  throw new Error(`BANA_UPGRADE_FROM is "${released}". Set it to one of ${releases.join(", ")}`);
+}
 
 let user: User;
 
-const up = () =>
+const up = (context: string) =>
   user.type(
-    `pulumi config set --path bana-data-layer:cluster.context ${session().cluster.context}`,
+    `pulumi config set --path bana-data-layer:cluster.context ${context}`,
     "pulumi up --skip-preview --suppress-outputs",
   );
 
-/** What an update must keep: passwords and volumes. */
+/** Adds the context `tunnel` to the user's kubeconfig: the same cluster at another address. */
+async function addTunnel(): Promise<void> {
+  const value = (path: string) => user.type(`kubectl config view --flatten --minify --output 'jsonpath={${path}}'`);
+  const server = await tunnelTo(new URL(await value(".clusters[0].cluster.server")));
+  await user.type(
+    `echo ${await value(".clusters[0].cluster.certificate-authority-data")} | base64 -d >../ca.crt`,
+    `kubectl config set-cluster tunnel --server ${server} --tls-server-name kubernetes --certificate-authority ../ca.crt --embed-certs`,
+    `kubectl config set-context tunnel --cluster tunnel --user ${await value(".users[0].name")}`,
+  );
+}
+
+/** What an update must keep: passwords, volumes and stores. */
 async function kept() {
   const fields = (path: string) => `--output=jsonpath={range .items[*]}{.metadata.name} ${path}{"\\n"}{end}`;
   const own = ["--all-namespaces", "--selector=app.kubernetes.io/part-of=bana-data-layer"];
   return {
     passwords: (await kubectl(["get", "secrets", ...own, fields("{.data.password}")])).split("\n").sort(),
+    stores: (await kubectl(["get", "statefulsets", ...own, fields("{.metadata.uid}")])).split("\n").sort(),
     volumes: (await kubectl(["get", "persistentvolumeclaims", ...own, fields("{.metadata.uid}")])).split("\n").sort(),
   };
 }
@@ -33,11 +48,10 @@ const startOf = async (server: Named): Promise<number> =>
   Date.parse((await get("pod", server)).metadata.creationTimestamp);
 
 beforeAll(async () => {
-  if ((await state()).resources.length > 0) await destroyCompletely();
   user = new User();
   await user.type(`git -C '${session().checkout}' archive ${released} | tar -x`, "npm ci");
   await user.createStack("local");
-  await up();
+  await up(session().cluster.context);
   await startApplication();
 });
 afterAll(async () => {
@@ -46,19 +60,60 @@ afterAll(async () => {
   user.remove();
 });
 
-test("a data layer of the first release is updated under a running application, the primary after its replica", async () => {
+test(`a data layer of ${released} is updated under a running application, through another address of its cluster`, async () => {
   const before = await kept();
+  const started = await startOf(primary);
   const writing = startWriting();
   await written(writing, 20, 120);
 
   rmSync(user.folder, { recursive: true });
   await user.checkOutInstalled();
-  await up();
+  await addTunnel();
+  await up("tunnel");
 
   await written(writing, 20, 120);
   await writing.stop();
   expect(await missing(writing.acknowledged)).toEqual(none);
   expect(await kept()).toEqual(before);
-  expect(await startOf(replica)).toBeLessThan(await startOf(primary));
+  // If the primary restarts at all, then after its replica.
+  const restarted = await startOf(primary);
+  expect(restarted === started || (await startOf(replica)) < restarted).toBe(true);
   await user.type("pulumi preview --expect-no-changes");
+});
+
+test.each([true, false])(
+  "another cluster with the same context name is left alone (it has a layer: %s)",
+  async (hasLayer) => {
+    const other = await anotherCluster({ hasLayer });
+    const there = 'KUBECONFIG="$PWD/other"';
+    await user.type(`cp "$KUBECONFIG" other`, `${there} kubectl config set-cluster tunnel --server ${other.url}`);
+    for (const command of ["up", "refresh --yes", "destroy"]) {
+      const { code, stdout } = await user.try(`${there} pulumi ${command} --run-program --skip-preview`);
+      expect(stdout).toContain("The context leads to another cluster");
+      expect(code).not.toBe(0);
+    }
+    // Without the program, Pulumi follows the state, which the refused commands must not have changed.
+    await user.type(`${there} pulumi refresh --preview-only`);
+    expect(other.requestsOfProvider).toEqual([]);
+  },
+);
+
+test("KUBECONFIG may be a list, with a context whose parts are in several files and have relative paths", async () => {
+  const before = await kept();
+  await user.type('export KUBECONFIG="$PWD/absent:$PWD/../first:$KUBECONFIG"', "pulumi preview --expect-no-changes");
+  await user.type(
+    "kubectl create serviceaccount deployer --namespace default",
+    "kubectl create clusterrolebinding deployer --clusterrole cluster-admin --serviceaccount default:deployer",
+    "kubectl create token deployer --namespace default >../token",
+    "echo 'users: [{ name: deployer, user: { tokenFile: token } }]' >../first",
+    "kubectl config set-context split --cluster tunnel --user deployer",
+    "kubectl delete configmap shared-config --namespace nx-backend",
+    "pulumi config set --path bana-data-layer:cluster.context split",
+    "pulumi up --refresh --run-program --skip-preview --suppress-outputs",
+    "kubectl get configmap shared-config --namespace nx-backend",
+  );
+  expect(await kept()).toEqual(before);
+  // The state cannot name this kubeconfig, so only the program can tell whether it is the right one.
+  const { stdout, stderr } = await user.try("pulumi destroy --skip-preview");
+  expect(stdout + stderr).toContain("You must run with the `--run-program` flag");
 });

@@ -37,9 +37,9 @@ export const idOf = ({ cluster, owner }: Pick<Marks, "cluster" | "owner">): stri
 const belongs = (owner: Owner | undefined): string =>
   owner === undefined ? "No state is known to manage it" : `It belongs to state ${owner.state} of stack ${owner.stack}`;
 
-/** The state thinks that it knows the cluster's objects, so it must read them again. */
+/** The state thinks that it knows the cluster's objects, so it must read them again, by the new route. */
 const takeOver = (marks: Marks): string =>
-  `${setCommand("cluster.takeOver", idOf(marks) ?? "ID")}, then \`pulumi up --refresh\``;
+  `${setCommand("cluster.takeOver", idOf(marks) ?? "ID")}, then \`pulumi up --refresh --run-program\``;
 
 /** "Secret nx-broker/nx-redis-secret, ... and 50 more objects" */
 function listed(objects: readonly LiveObject[]): string {

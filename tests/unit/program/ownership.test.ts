@@ -67,7 +67,9 @@ describe("a state with a data layer", () => {
 
   test("is refused on another cluster, with the ID that builds the layer anew there", () => {
     const empty = { cluster: "c2", owner: undefined, hasLayer: false };
-    expect(refusalOfState(empty, own)).toMatch(/leads to another cluster .*cluster\.takeOver c2`/);
+    expect(refusalOfState(empty, own)).toMatch(
+      /leads to another cluster .*cluster\.takeOver c2`.*--refresh --run-program/,
+    );
     expect(refusalOfState(empty, undefined)).toMatch(/leads to another cluster .*cluster\.takeOver c2`/);
   });
 

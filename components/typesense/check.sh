@@ -13,6 +13,12 @@ for name in "${names[@]}"; do
     problems+=("$pod does not answer. See why: $logs. If it hangs: kubectl delete pod --namespace nx-search $pod")
     continue
   fi
+  # Raft never leaves this state, even when the volume has space again.
+  if [[ $(ask "$address" /raft_stat/default_group) == *'state: ERROR'* ]]; then
+    text="$pod has stopped after a storage error. If its volume is full, enlarge it (docs/on-call.md, \"A full volume\")."
+    problems+=("$text Then restart it: kubectl delete pod --namespace nx-search $pod")
+    continue
+  fi
   if [ -n "$leader" ]; then leading=$leader; fi
   if [ "$log_index" -gt 0 ]; then
     filled=$((filled + 1))

@@ -16,6 +16,14 @@ request() {
   timeout "$1" bash "$(dirname "$0")/request.sh" "${@:2}"
 }
 
+# A copy that fills a volume can stop its node until somebody restarts it. The other nodes have the same data on volumes of
+# the same size, so trying them too could cost the majority.
+abort() {
+  echo "ERROR: $*. No other node is tried, because a full volume would stop it." >&2
+  echo 'A volume needs space for a second copy of its data: raise typesense.storage (docs/on-call.md, "A full volume")' >&2
+  exit 1
+}
+
 # Deletes what backups that failed have left on the node's volume: each copy has the size of the data.
 clean() {
   PORT=$SNAPSHOTS LOGIN=$login request 300 DELETE / >/dev/null
@@ -35,8 +43,15 @@ snapshot() {
   echo "$NODE wrote no snapshot: ${answer:-no answer}" >&2
   [[ $status != 9 ]] || return 9
   clean
+  # The error is Raft's status: "OK" means that only the copy failed.
+  [[ $answer != *'"error":"OK"'* ]] || abort "$NODE could not copy its snapshot"
   return 1
 }
+
+for host in $HOSTS; do
+  [[ $(NODE=$host request 5 GET /status 2>/dev/null) != *'"state":"ERROR"'* ]] ||
+    abort "$host has stopped after a storage error, and must be restarted"
+done
 
 for _ in {1..30}; do
   is_busy=false

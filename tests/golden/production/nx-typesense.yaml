@@ -2,7 +2,7 @@ ConfigMap nx-search/nx-typesense (not in staging):
   apiVersion: v1
   data:
     alive.sh: components/typesense/alive.sh e2f1314b81c3
-    check.sh: components/typesense/check.sh e9c17ddd7dbf
+    check.sh: components/typesense/check.sh 13c6894b1b5c
     elect.sh: components/typesense/elect.sh 45623490a14a
     http.sh: components/typesense/http.sh 8ce6a2bd6b9c
     names: |
@@ -26,7 +26,7 @@ ConfigMap nx-search/nx-typesense-backup (not in staging):
     list.sh: components/object-store/list.sh 420ccd413642
     request.sh: components/typesense/backup/request.sh 63e1794c83bb
     restore.sh: components/typesense/backup/restore.sh b14bf029c280
-    snapshot.sh: components/typesense/backup/snapshot.sh 75deb8e679fb
+    snapshot.sh: components/typesense/backup/snapshot.sh cb62b8074640
     upload.sh: components/object-store/upload.sh cb5656a7ec19
   kind: ConfigMap
   metadata:

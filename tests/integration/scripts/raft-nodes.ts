@@ -15,6 +15,8 @@ export interface RaftNode {
   readonly leader?: string;
   /** Whether it grants every vote. @default true */
   readonly votes?: boolean;
+  /** Whether Raft has stopped, as it does after a write to a full volume. @default false */
+  readonly failed?: boolean;
 }
 
 /** A request that a node received. */
@@ -69,18 +71,19 @@ export class RaftNodes {
   }
 
   /** In braft's format. */
-  #stat(address: string, { term, log, peers, leader }: RaftNode): string {
+  #stat(address: string, { term, log, peers, leader, failed = false }: RaftNode): string {
+    const role = leader === address ? "LEADER" : "FOLLOWER";
     const name = (node: string) => `${node}:${String(this.#port)}:8108`;
     return [
       "[default_group]",
       `peer_id: ${name(address)}`,
-      `state: ${leader === address ? "LEADER" : "FOLLOWER"}`,
+      `state: ${failed ? "ERROR" : role}`,
       "readonly: 0",
       `term: ${String(term)}`,
       "conf_index: 1",
       `peers: ${peers.map(name).join(" ")}`,
       ...(leader === address ? ["changing_conf: NO    stage: STAGE_NONE"] : []),
-      ...(leader === address ? [] : [`leader: ${leader === undefined ? "0.0.0.0:0:0" : name(leader)}`]),
+      ...(leader === address || failed ? [] : [`leader: ${leader === undefined ? "0.0.0.0:0:0" : name(leader)}`]),
       `storage: [1, ${String(log[1])}]`,
       `last_log_id: (index=${String(log[1])},term=${String(log[0])})`,
       "state_machine: Idle",

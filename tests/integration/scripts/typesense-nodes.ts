@@ -54,8 +54,7 @@ export class TypesenseNodes {
 
   /** Starts a node, and waits until it is healthy. */
   async start(n: number): Promise<ChildProcess> {
-    const [server, rclone] = await Promise.all([typesenseServer(), rcloneFolder()]);
-    this.#rclone = rclone;
+    const server = await typesenseServer();
     const cwd = path.join(this.#folder, String(n));
     mkdirSync(path.join(cwd, "data"), { recursive: true });
     const address = this.address(n);
@@ -68,13 +67,14 @@ export class TypesenseNodes {
       { cwd, stdio: "ignore" },
     );
     this.#processes.push(node);
-    this.serveSnapshots(n);
+    await this.serveSnapshots(n);
     await eventually(async () => (await fetch(`http://${address}:${String(ports.api)}/health`)).ok, { interval: 0.2 });
     return node;
   }
 
-  /** Starts the node's server of snapshots. */
-  serveSnapshots(n: number): void {
+  /** Starts the node's server of snapshots, and waits until it answers. */
+  async serveSnapshots(n: number): Promise<void> {
+    this.#rclone = await rcloneFolder();
     const server = spawn(
       path.join(this.#rclone, "rclone"),
       [
@@ -87,6 +87,7 @@ export class TypesenseNodes {
       { stdio: "ignore", env: { RCLONE_CONFIG: "", RCLONE_USER: user, RCLONE_PASS: key } },
     );
     this.#processes.push(server);
+    await eventually(() => fetch(`http://${this.address(n)}:${String(ports.snapshots)}`), { interval: 0.2 });
   }
 
   /** Runs a script of a backup that may ask these nodes. */

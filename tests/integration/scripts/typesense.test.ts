@@ -216,6 +216,13 @@ describe("the check", () => {
     expect((await run("check.sh", 0)).output).toMatch(/^no node leads: .*Enough nodes answer to elect one/);
   });
 
+  test("names a node that stopped after a storage error, and does not count on it for an election", async () => {
+    await restarted({}, { failed: true }, { failed: true });
+    const { output } = await run("check.sh", 0);
+    expect(output).toMatch(/^ts-1 has stopped after a storage error.*kubectl delete pod --namespace nx-search ts-1$/m);
+    expect(output).toContain("1 of 3 nodes answer and have data");
+  });
+
   test("names the nodes that do not answer or have no data, and says that there is no leader", async () => {
     await restarted({}, undefined, { log: [0, 0] });
     const { code, output } = await run("check.sh", 0);

@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { mkdtemp, rename, rm, writeFile } from "node:fs/promises";
+import { chmod, mkdtemp, rename, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
@@ -27,6 +27,7 @@ export async function compile() {
   const next = await mkdtemp(join(pack, ".bin-"));
   try {
     await compileProject(join(pack, "tsconfig.build.json"), next);
+    for (const program of ["pack.js", "command/main.js"]) await chmod(join(next, program), 0o755);
     await writeFile(join(next, stamp), sources);
     await replace(next);
   } finally {

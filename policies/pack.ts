@@ -1,19 +1,11 @@
-import { saveCompileCache } from "./crossguard/compile-cache.ts";
-import { PolicyPack } from "@pulumi/policy";
-import { KubernetesPolicies } from "./policies.ts";
+#!/usr/bin/env node
+// Entry point for `--policy-pack`, with this program or its package's directory. Imports of the package load `index.ts`.
+import { saveCompileCache } from "./server/compile-cache.ts";
+import { packPolicies } from "./policies.ts";
+import { serve } from "./server/serve.ts";
+import { limitYoungGeneration } from "./server/young-generation.ts";
 
-// Entry point of the pack for `--policy-pack DIR`. Importing the package loads `index.ts`, which starts nothing.
-const { policies, config } = new KubernetesPolicies();
-
-new PolicyPack(
-  "kubernetes-policies",
-  {
-    displayName: "Kubernetes: Pod Security and default-deny networking",
-    description: "Restricted Pod Security and default-deny networking for any stack, in any language.",
-    provider: "kubernetes",
-    policies,
-  },
-  config,
-);
-
+serve(packPolicies());
 saveCompileCache();
+// Last, because a compile cache is valid only for the flags that it was written with.
+limitYoungGeneration();

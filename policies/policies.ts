@@ -1,6 +1,7 @@
 import type { EnforcementLevel, Policies, PolicyConfigSchema, PolicyPackConfig } from "@pulumi/policy";
-import { exemptionsPolicy, type SharedSettings } from "./crossguard/exemptions.ts";
-import { SharedExemptions } from "./crossguard/shared-exemptions.ts";
+import { exemptionsPolicy } from "./crossguard/exemptions.ts";
+import type { PackPolicy } from "./crossguard/policy.ts";
+import { SharedExemptions, type SharedSettings } from "./crossguard/shared-exemptions.ts";
 import type { Settings } from "./crossguard/settings.ts";
 import { network } from "./network/policy.ts";
 import type { NetworkSettings } from "./network/rule.ts";
@@ -55,11 +56,15 @@ export class KubernetesPolicies {
   readonly config: PolicyPackConfig;
 
   constructor(args: KubernetesPoliciesArgs = {}) {
-    const shared = new SharedExemptions();
-    const policies = makers.map((make) => make(shared));
-    this.policies = [exemptionsPolicy(shared, controlsOf(policies)), ...policies];
+    this.policies = packPolicies();
     this.config = configOf(args);
   }
+}
+
+export function packPolicies(): PackPolicy[] {
+  const shared = new SharedExemptions();
+  const policies = makers.map((make) => make(shared));
+  return [...policies, exemptionsPolicy(shared, controlsOf(policies))];
 }
 
 /** The names of policies and of their controls. */
@@ -79,7 +84,7 @@ function configOf({ all = "advisory", ...policies }: KubernetesPoliciesArgs): Po
   return { all, ...Object.fromEntries(withLevels) };
 }
 
-const makers: readonly ((shared: SharedExemptions) => Policies[number])[] = [
+const makers: readonly ((shared: SharedExemptions) => PackPolicy)[] = [
   podSecurity,
   podSecurityNamespace,
   readOnlyRootFilesystem,
@@ -92,6 +97,5 @@ const makers: readonly ((shared: SharedExemptions) => Policies[number])[] = [
   userNamespace,
   podDisruptionBudget,
   helmRelease,
-  // Last, because it also reports the exemptions that no policy used.
   network,
 ];

@@ -1,6 +1,7 @@
 import { Notes, Value } from "../kubernetes/value.ts";
 import type { SharedExemptions } from "./shared-exemptions.ts";
 import type { Exemption, Subject } from "./exemption.ts";
+import { validityOf } from "./expiry.ts";
 
 /** `policies.bana/exempt-<control>: until 2027-01-31 because it reads the node's metrics`, on the object itself. */
 const prefix = "policies.bana/exempt-";
@@ -43,9 +44,9 @@ export function annotationsFor(
 
 export function readStatement(text: string, now: number): Statement {
   const [, until, reason] = form.exec(text) ?? [];
-  const day = until === undefined ? undefined : startOfDay(until);
-  if (until === undefined || reason === undefined || day === undefined) return { state: "malformed" };
-  return { state: now < day + 86_400_000 ? "valid" : "expired", until, reason };
+  if (until === undefined || reason === undefined) return { state: "malformed" };
+  const state = validityOf(until, now);
+  return state === "malformed" ? { state } : { state, until, reason };
 }
 
 /** The exemption that an annotation of the subject grants for these controls. */
@@ -99,11 +100,4 @@ function annotations(value: Value | undefined): Value {
 function read(control: string, text: Value): ExemptionAnnotation {
   const statement: Statement = text.isUnknown ? { state: "unknown" } : readStatement(text.text() ?? "", Date.now());
   return { control, path: text.path, statement };
-}
-
-/** The start of a day in UTC; undefined if the date does not exist. */
-function startOfDay(date: string): number | undefined {
-  const start = new Date(`${date}T00:00:00Z`);
-  const exists = !Number.isNaN(start.getTime()) && start.toISOString().startsWith(date);
-  return exists ? start.getTime() : undefined;
 }

@@ -1,3 +1,4 @@
+import type { KubernetesObject } from "../kubernetes/objects.ts";
 import type { Value } from "../kubernetes/value.ts";
 
 /** Exempts matching objects from policies. `*` matches any text; an omitted field matches everything. */
@@ -11,15 +12,18 @@ export interface Exemption {
   readonly images?: readonly string[];
   /** A policy (`network`) or one of its controls (`hostPorts`). */
   readonly control?: string;
+  /** Only this value of the control, for example the capability `NET_ADMIN`. */
+  readonly value?: string;
+  /** The last day on which it applies, as YYYY-MM-DD in UTC. */
+  readonly until?: string;
   readonly reason: string;
 }
 
 /** The object of a finding. */
-export interface Subject {
-  readonly kind: string;
-  readonly namespace: string | undefined;
-  readonly name: string;
-  readonly urn: string;
+export interface Subject extends Pick<
+  KubernetesObject,
+  "kind" | "namespace" | "name" | "urn" | "namePattern" | "template"
+> {
   /** The object as written; its annotations may exempt it. */
   readonly value?: Value;
 }
@@ -27,4 +31,10 @@ export interface Subject {
 export interface ContainerSubject {
   readonly name: string;
   readonly image?: string | undefined;
+}
+
+/** The smallest part of a finding that can be exempted. */
+export interface Occurrence {
+  readonly container?: ContainerSubject;
+  readonly value?: string;
 }

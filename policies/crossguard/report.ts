@@ -1,11 +1,16 @@
 import type { PolicyConfigSchema, ReportViolation } from "@pulumi/policy";
-import { title, type KubernetesObject } from "../kubernetes/objects.ts";
+import { groupBy } from "../kubernetes/group-by.ts";
+import { isClusterScoped, title, type KubernetesObject } from "../kubernetes/objects.ts";
 import type { Notes } from "../kubernetes/value.ts";
 import { annotatedExemption, remarkOn } from "./annotations.ts";
-import { covers } from "./exemptions.ts";
-import { type SharedExemptions } from "./shared-exemptions.ts";
-import { type ContainerSubject, type Exemption, type Subject } from "./exemption.ts";
+import { entryFor } from "./baseline.ts";
+import { covers } from "./covers.ts";
+import type { Exemption, Occurrence, Subject } from "./exemption.ts";
+import { validityOf } from "./expiry.ts";
 import { textOf, type Finding } from "./finding.ts";
+import { wantsRecords, type FindingRecord } from "./records.ts";
+import { send } from "./send.ts";
+import type { SharedExemptions } from "./shared-exemptions.ts";
 import { rejectUnknownSettings, settingFor, weakest, type Settings, type ViolationLevel } from "./settings.ts";
 
 /** The name, description and configuration schema of a policy. */
@@ -15,56 +20,69 @@ export interface PolicyFacts {
   readonly configSchema: PolicyConfigSchema;
 }
 
+type Control = Pick<Finding, "control" | "isAboutExemptions">;
+
+interface Outcome {
+  readonly type: FindingRecord["type"];
+  readonly level: ViolationLevel | undefined;
+  readonly remarks: readonly string[];
+}
+
 /** Turns findings into violations: applies levels and exemptions, and reports what was exempted or not checked. */
 export class Reporter<T extends Settings = Settings> {
   readonly settings: T;
   private readonly facts: PolicyFacts;
   private readonly shared: SharedExemptions;
-  private readonly send: ReportViolation;
+  private readonly sink: ReportViolation;
 
-  constructor(facts: PolicyFacts, settings: T, shared: SharedExemptions, send: ReportViolation) {
+  constructor(facts: PolicyFacts, settings: T, shared: SharedExemptions, sink: ReportViolation) {
     rejectUnknownSettings(facts.name, facts.configSchema, settings);
     this.facts = facts;
     this.settings = settings;
     this.shared = shared;
-    this.send = send;
+    this.sink = sink;
   }
 
   report(subject: Subject, finding: Finding): void {
-    const exemption = this.exemption(subject, finding.control, finding.container);
-    if (exemption !== undefined) {
-      this.reportExempted(subject, finding, exemption);
-      return;
+    const { container, details = [], values = details } = finding;
+    const occurrences = (values.length > 0 ? values : [undefined]).map((value, index) => ({ container, value, index }));
+    this.reportEach(subject, occurrences, (some) => ({
+      ...finding,
+      details: some.flatMap(({ index }) => details[index] ?? []),
+    }));
+  }
+
+  /** Reports the violations of one control: one finding for those without an exemption, and one for each exemption. */
+  reportEach<O extends Occurrence>(
+    subject: Subject,
+    occurrences: readonly O[],
+    describe: (some: readonly O[]) => Finding,
+  ): void {
+    if (occurrences.length === 0) return;
+    const whole = describe(occurrences);
+    if (this.levelOf(subject, whole) === "disabled") return;
+    const findingOf = (some: readonly O[]) => (some.length === occurrences.length ? whole : describe(some));
+    const groups = groupBy(occurrences, this.exemptionFinder(subject, whole));
+    const open = groups.get(undefined);
+    if (open !== undefined) this.reportOpen(subject, findingOf(open), open);
+    for (const [exemption, some] of groups) {
+      if (exemption === "baseline") this.shared.noteAccepted(some.map((each) => this.entryFor(subject, whole, each)));
+      else if (exemption !== undefined) this.reportExempted(subject, findingOf(some), some, exemption);
     }
-    const remark = remarkOn(subject, this.controlsOf(finding.control), this.shared);
-    const own = remark?.isUndetermined ? weakest(finding.level, this.unknownLevel) : finding.level;
-    const level = this.levelOf(subject, { ...finding, ...(own && { level: own }) });
-    if (level !== "disabled") this.emit(subject, textOf(finding, remark?.text), level);
   }
 
-  /** The exemption of an object, or of one of its containers, from a control of this policy. */
-  exemption(subject: Subject, control?: string, container?: ContainerSubject): Exemption | undefined {
-    const controls = this.controlsOf(control);
-    const all = [...(this.settings.exemptions ?? []), ...this.shared.list];
-    const configured = all.find((candidate) => covers(candidate, subject, controls, container));
-    return configured ?? annotatedExemption(subject, controls, this.shared);
+  /** Whether an exemption or the baseline covers a violation. */
+  isExempt(subject: Subject, control: string, occurrence: Occurrence): boolean {
+    return this.exemptionFinder(subject, { control })(occurrence) !== undefined;
   }
 
-  /** Reports an exempted finding as advisory, with the reason of the exemption. */
-  reportExempted(subject: Subject, finding: Finding, exemption: Exemption): void {
-    if (this.levelOf(subject, finding) === "disabled") return;
-    this.shared.noteUse(exemption);
-    const message = `Exempted (${exemption.reason}): ${finding.message}`;
-    this.emit(subject, textOf({ ...finding, message }), "advisory");
-  }
-
-  /** Reports shared exemptions that no policy used. For the policy that runs last. */
-  reportUnusedExemptions(stack: Subject): void {
-    const fix = 'remove it from "list" of the policy "exemptions"';
-    for (const exemption of this.shared.unused) {
-      const message = `Unused exemption, no violation matches it: ${JSON.stringify(exemption)}`;
-      this.emit(stack, textOf({ message, fix }), "advisory");
-    }
+  /** The level that the settings give to a finding; undefined for the policy's level. */
+  levelOf(subject: Subject, finding: Partial<Finding>): ViolationLevel | undefined {
+    if (finding.finalLevel !== undefined) return finding.finalLevel;
+    const { control, level, namespace = namespaceOf(subject) } = finding;
+    const ofNamespace = settingFor(this.settings.namespaces, namespace);
+    const ofControl = control === undefined ? undefined : this.settings.controls?.[control];
+    return weakest(ofControl ?? level, typeof ofNamespace === "object" ? ofNamespace.enforcementLevel : ofNamespace);
   }
 
   /** Reports unknown values and values that the API server will not decode. */
@@ -75,11 +93,13 @@ export class Reporter<T extends Settings = Settings> {
 
   /** Reports what the API server will reject. */
   reportMalformed(object: KubernetesObject): void {
-    if (object.notes.malformed.size === 0) return;
+    // A custom resource has a schema of its own.
+    if (object.notes.malformed.size === 0 || object.template !== undefined) return;
     this.report(object, {
       control: "malformed",
       message: `${title(object)} is invalid, and the API server will reject it:`,
       details: [...object.notes.malformed].map(([path, problem]) => `${path}: ${problem}`),
+      values: [...object.notes.malformed.keys()],
       why: "The update fails at this object, and the policy cannot check it in full.",
       fix: "correct these fields",
     });
@@ -112,21 +132,77 @@ export class Reporter<T extends Settings = Settings> {
     return control === undefined ? [this.facts.name] : [control, this.facts.name];
   }
 
-  private levelOf({ namespace }: Subject, { control, level }: Finding): ViolationLevel | undefined {
-    const ofNamespace = settingFor(this.settings.namespaces, namespace);
-    const ofControl = control === undefined ? undefined : this.settings.controls?.[control];
-    return weakest(ofControl ?? level, typeof ofNamespace === "object" ? ofNamespace.enforcementLevel : ofNamespace);
+  private entryFor(subject: Subject, { control = this.facts.name }: Control, occurrence: Occurrence) {
+    return entryFor(subject, control, occurrence);
   }
 
-  private emit(subject: Subject, message: string, level: ViolationLevel | undefined): void {
-    if (level === undefined) {
-      this.send(message, subject.urn);
+  /** The exemptions of the configuration that are meant for a violation, expired or not. */
+  private configured(subject: Subject, { control, isAboutExemptions }: Control, occurrence: Occurrence): Exemption[] {
+    const controls = this.controlsOf(control);
+    return [...(this.settings.exemptions ?? []), ...this.shared.list].filter(
+      (each) => covers(each, subject, controls, occurrence) && (!isAboutExemptions || each.control === control),
+    );
+  }
+
+  private exemptionFinder(subject: Subject, of: Control): (each: Occurrence) => Exemption | "baseline" | undefined {
+    const annotated = of.isAboutExemptions
+      ? undefined
+      : annotatedExemption(subject, this.controlsOf(of.control), this.shared);
+    const isValid = ({ until }: Exemption) => until === undefined || validityOf(until, Date.now()) === "valid";
+    return (each) =>
+      this.configured(subject, of, each).find(isValid) ??
+      annotated ??
+      (this.shared.accepts(this.entryFor(subject, of, each)) ? "baseline" : undefined);
+  }
+
+  private reportOpen(subject: Subject, finding: Finding, occurrences: readonly Occurrence[]): void {
+    const expired = new Set(occurrences.flatMap((each) => this.configured(subject, finding, each)));
+    for (const exemption of expired) this.shared.noteUse(exemption);
+    const remarks = [...expired].map(({ until, reason }) => `The exemption expired: it ended on ${until} (${reason}).`);
+    const remark = remarkOn(subject, this.controlsOf(finding.control), this.shared);
+    if (remark !== undefined) remarks.push(remark.text);
+    const own = remark?.isUndetermined ? weakest(finding.level, this.unknownLevel) : finding.level;
+    const level = this.levelOf(subject, { ...finding, level: own });
+    if (level !== "disabled") this.emit(subject, finding, occurrences, { type: "finding", level, remarks });
+  }
+
+  private reportExempted(subject: Subject, finding: Finding, occurrences: readonly Occurrence[], by: Exemption): void {
+    this.shared.noteUse(by);
+    const message = `Exempted (${by.reason}${by.until === undefined ? "" : `; until ${by.until}`}): ${finding.message}`;
+    this.emit(subject, { ...finding, message }, occurrences, { type: "exempted", level: "advisory", remarks: [] });
+  }
+
+  private emit(subject: Subject, finding: Finding, occurrences: readonly Occurrence[], outcome: Outcome): void {
+    const { type, level, remarks } = outcome;
+    const { control = this.facts.name, namespace = namespaceOf(subject), message, details = [], why, fix } = finding;
+    const { urn } = subject;
+    if (wantsRecords()) {
+      const entries = occurrences.map((each) => this.entryFor(subject, finding, each));
+      // What is unknown in a state is not what is unknown in a preview.
+      const isAcceptable = !finding.isAboutExemptions && control !== "unknown";
+      const record: FindingRecord = {
+        type,
+        control,
+        namespace,
+        message,
+        details,
+        remarks,
+        why,
+        fix,
+        entries,
+        isAcceptable,
+      };
+      send(this.sink, { message: JSON.stringify(record), urn, enforcementLevel: level });
       return;
     }
-    // The policy SDK's server accepts an object in place of the message, whose level overrides the policy's level. Its
-    // types do not declare this. `toString` makes other servers show the message.
-    const text = `${this.facts.description}\n${message}`;
-    const withLevel = { message: text, urn: subject.urn, enforcementLevel: level, toString: () => message };
-    this.send(withLevel as unknown as string, subject.urn);
+    const text = textOf({ ...finding, control }, remarks);
+    if (level === undefined) this.sink(text, urn);
+    else send(this.sink, { message: `${this.facts.description}\n${text}`, urn, enforcementLevel: level });
   }
+}
+
+/** The namespace whose level applies to an object: for a Namespace, itself. */
+function namespaceOf({ kind, name, namespace }: Subject): string | undefined {
+  if (kind === "Namespace") return name;
+  return isClusterScoped(kind) ? undefined : namespace;
 }

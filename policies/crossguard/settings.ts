@@ -6,7 +6,7 @@ export type ViolationLevel = "disabled" | "advisory" | "mandatory";
 
 /** The settings of every policy, besides its `enforcementLevel`. */
 export interface Settings {
-  /** Levels of namespaces, by name or pattern (`legacy-*`); the longest matching pattern applies. */
+  /** Levels of namespaces, by name or pattern (`legacy-*`); the name or else the longest matching pattern applies. */
   readonly namespaces?: Readonly<Record<string, ViolationLevel | NamespaceSettings>>;
   /** Levels of single controls of the policy, by id. */
   readonly controls?: Readonly<Record<string, ViolationLevel>>;
@@ -39,10 +39,26 @@ export const exemptionsSchema = {
       container: pattern("Name of the container"),
       images: { type: "array" as const, minItems: 1, items: pattern("Image of the container") },
       control: pattern("Policy, or control of a policy, to exempt from; default: all"),
+      value: pattern("The only value to exempt, for example a capability"),
+      until: { type: "string" as const, format: "date", description: "Last day of the exemption: YYYY-MM-DD, in UTC" },
       reason: { type: "string" as const, pattern: "\\S", description: "Why this is acceptable" },
     },
   },
 };
+
+/** The schema of `namespaces`, with a policy's own settings for a namespace. */
+export function namespacesSchema(own: PolicyConfigSchema["properties"] = {}): PolicyConfigSchema["properties"][string] {
+  return {
+    type: "object",
+    description: "Levels by namespace or pattern; the name applies, or else the longest matching pattern",
+    additionalProperties: {
+      type: ["string", "object"],
+      pattern: `^(${levels.join("|")})$`,
+      properties: { enforcementLevel: levelSchema, ...own },
+      additionalProperties: false,
+    },
+  };
+}
 
 /** The configuration schema of a policy: its own settings and the shared ones. */
 export function schemaOf(
@@ -52,16 +68,7 @@ export function schemaOf(
   return {
     properties: {
       ...own,
-      namespaces: {
-        type: "object",
-        description: "Levels by namespace or pattern; the longest matching pattern applies",
-        additionalProperties: {
-          type: ["string", "object"],
-          pattern: `^(${levels.join("|")})$`,
-          properties: { enforcementLevel: levelSchema, ...options.namespace },
-          additionalProperties: false,
-        },
-      },
+      namespaces: namespacesSchema(options.namespace),
       ...(options.controls && {
         controls: {
           type: "object",
@@ -90,11 +97,26 @@ export function rejectUnknownSettings(policy: string, schema: PolicyConfigSchema
   throw error;
 }
 
-/** The entry for a namespace: the one with the longest matching pattern. */
+/** @throws if the configuration names a policy that the pack does not have, which Pulumi would ignore. */
+export function rejectUnknownPolicies(
+  configured: readonly string[],
+  policies: readonly { readonly name: string }[],
+): void {
+  const known = policies.map(({ name }) => name);
+  const unknown = configured.filter((name) => name !== "all" && !known.includes(name));
+  if (unknown.length === 0) return;
+  throw new Error(
+    `The pack has no policy ${unknown.map((name) => JSON.stringify(name)).join(", ")}; ` +
+      `its policies are ${known.join(", ")}. Correct the name in the configuration.`,
+  );
+}
+
+/** The entry for a namespace: the one with its name, or else with the longest matching pattern. */
 export function settingFor<T>(
   byPattern: Readonly<Record<string, T>> = {},
   namespace: string | undefined,
 ): T | undefined {
+  if (namespace !== undefined && Object.hasOwn(byPattern, namespace)) return byPattern[namespace];
   const fitting = Object.keys(byPattern)
     .filter((key) => namespace !== undefined && matches(key, namespace))
     .sort((a, b) => b.length - a.length || (a < b ? -1 : 1));

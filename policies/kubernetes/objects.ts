@@ -24,10 +24,20 @@ export interface KubernetesObject {
   readonly name: string;
   /** Undefined if unknown, for example if the API server or Pulumi generates it. */
   readonly knownName: string | undefined;
+  /** `NAME-*` if Pulumi appends a random suffix, which changes when the object is replaced. */
+  readonly namePattern?: string;
+  /** The pod template to check, if the object is a custom resource. */
+  readonly template?: PodTemplate;
   /** The object is a patch: a field that it omits is not unset. */
   readonly partial: boolean;
   readonly value: Value;
   readonly notes: Notes;
+}
+
+/** The metadata and spec of the pods that an object creates. */
+export interface PodTemplate {
+  readonly metadata: Value;
+  readonly spec: Value;
 }
 
 interface ResourceType {
@@ -72,6 +82,7 @@ export function objectsOf(resource: Resource, filter: KindFilter = isChecked): r
   if (type === undefined || !(isList || filter(type.group, type.kind))) return [];
   const notes = new Notes();
   const root = Value.root(resource.props, notes, { partial: type.form === "patch" });
+  if (!isList) return [objectAt({ value: root, type, notes }, resource)];
   return membersOf(root, type, notes)
     .filter((member) => filter(member.type.group, member.type.kind))
     .map((member) => objectAt(member, resource));
@@ -106,11 +117,21 @@ export const unreadableList: ResourceType = { group: "core", kind: "List", form:
 
 const clusterScopedKinds: ReadonlySet<string> = new Set([
   "APIService",
+  "ClusterRoleBinding",
   "CustomResourceDefinition",
   "MutatingWebhookConfiguration",
   "Namespace",
   "ValidatingWebhookConfiguration",
 ]);
+
+export function isClusterScoped(kind: string): boolean {
+  return clusterScopedKinds.has(kind);
+}
+
+/** Pulumi's `helm.v3.Release`, which has its name and namespace at the top instead of in `metadata`. */
+export function isRelease({ group, kind }: Pick<KubernetesObject, "group" | "kind">): boolean {
+  return group === "helm.sh" && kind === "Release";
+}
 
 /** The object's name in messages, for example `StatefulSet nx-persistent/nx-postgresql-primary`. */
 export function title(object: Pick<KubernetesObject, "kind" | "namespace" | "name" | "partial">): string {
@@ -147,7 +168,7 @@ function memberType(item: Value, list: ResourceType): ResourceType {
 }
 
 function objectAt({ value, type, notes }: Member, resource: Resource): KubernetesObject {
-  const metadata = value.get("metadata");
+  const metadata = isRelease(type) ? value : value.get("metadata");
   const name = metadata.get("name").textIfKnown();
   return {
     urn: resource.urn,
@@ -156,10 +177,16 @@ function objectAt({ value, type, notes }: Member, resource: Resource): Kubernete
     namespace: namespaceOf(metadata, resource),
     name: name ?? metadata.get("generateName").textIfKnown() ?? resource.name,
     knownName: name,
+    namePattern: isAutoNamed(metadata) ? `${resource.name}-*` : undefined,
     partial: type.form === "patch",
     value,
     notes,
   };
+}
+
+function isAutoNamed(metadata: Value): boolean {
+  const annotations = metadata.get("annotations");
+  return annotations.isMap && annotations.get("pulumi.com/autonamed").isSet;
 }
 
 function namespaceOf(metadata: Value, resource: Resource): string | undefined {

@@ -1,11 +1,5 @@
-import type { KubernetesObject } from "./objects.ts";
+import { isChecked, type KubernetesObject, type PodTemplate } from "./objects.ts";
 import type { Value } from "./value.ts";
-
-/** The metadata and spec of the pods that an object creates. */
-export interface PodTemplate {
-  readonly metadata: Value;
-  readonly spec: Value;
-}
 
 const templatePaths: Readonly<Record<string, readonly string[]>> = {
   Pod: [],
@@ -33,13 +27,13 @@ const customTemplatePaths: readonly (readonly string[])[] = [
   ["template"],
 ];
 
-export function createsPods(kind: string): boolean {
-  return Object.hasOwn(templatePaths, kind);
+export function createsPods({ group, kind, template }: Pick<KubernetesObject, "group" | "kind" | "template">): boolean {
+  return template !== undefined || (Object.hasOwn(templatePaths, kind) && isChecked(group, kind));
 }
 
 /** The pod template of an object. Undefined if its kind has none, a patch omits it, or it is optional and unset. */
 export function podTemplateOf(object: KubernetesObject): PodTemplate | undefined {
-  if (!createsPods(object.kind)) return undefined;
+  if (object.template !== undefined || !createsPods(object)) return object.template;
   const template = object.value.get(...(templatePaths[object.kind] ?? []));
   const spec = template.get("spec");
   if (!spec.isSet && object.partial) return undefined;

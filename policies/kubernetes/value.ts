@@ -1,4 +1,5 @@
 import { printable } from "./printable.ts";
+import { isPlainObject, isUnknownValue, readProperty, UNKNOWN, withoutProxy, writeProperty } from "./properties.ts";
 
 /** The values of one resource that could not be read. */
 export class Notes {
@@ -7,11 +8,6 @@ export class Notes {
   /** Paths of values that the API server would reject, with the problem. */
   readonly malformed = new Map<string, string>();
 }
-
-const UNKNOWN = Symbol("unknown");
-
-/** Replaces a secret of any type in an exported state if it cannot be decrypted. */
-const REDACTED = "[secret]";
 
 /**
  * A value at a path of an untrusted object, from a program, a chart or a state file. Reading never throws: a missing
@@ -36,7 +32,7 @@ export class Value {
   }
 
   static root(raw: unknown, notes: Notes, options: { readonly partial?: boolean } = {}): Value {
-    return new Value(raw, notes, options.partial ?? false, undefined, "");
+    return new Value(withoutProxy(raw), notes, options.partial ?? false, undefined, "");
   }
 
   /** The path of this value, for example `spec.containers[0].image`. */
@@ -75,14 +71,24 @@ export class Value {
     return Array.isArray(this.raw);
   }
 
+  /** Whether the value is an object. Does not note anything. */
+  get isMap(): boolean {
+    return isPlainObject(this.raw);
+  }
+
   /** The same value, with separate notes for everything read through it. */
   withNotes(notes: Notes): Value {
     return new Value(this.raw, notes, this.partial, this.parent, this.key);
   }
 
-  /** The same root as a complete object, in which omitted values are unset. Its notes are discarded. */
+  /** The same value as part of a complete object, in which omitted values are unset. Its notes are discarded. */
   asComplete(): Value {
-    return Value.root(this.raw, new Notes());
+    return new Value(this.raw, new Notes(), false, this.parent, this.key);
+  }
+
+  /** The same value as part of a patch. */
+  asPartial(): Value {
+    return new Value(this.raw, this.notes, true, this.parent, this.key);
   }
 
   /**
@@ -100,7 +106,9 @@ export class Value {
 
   /** The value at a path of property names. */
   get(...keys: readonly string[]): Value {
-    return keys.reduce<Value>((at, key) => at.property(key), this);
+    let at: Value | undefined;
+    for (const key of keys) at = (at ?? this).property(key);
+    return at ?? this;
   }
 
   /** Whether the value is an object. An unknown value counts as `assume`. */
@@ -141,7 +149,11 @@ export class Value {
     const list = this.decode("a list", undefined, (raw) =>
       Array.isArray(raw) ? (raw as readonly unknown[]) : undefined,
     );
-    return list === undefined ? [] : Array.from({ length: list.length }, (_, index) => this.element(list, index));
+    if (list === undefined) return [];
+    // Not `map`, which throws on the proxy that the policy SDK passes to remediations.
+    const items = new Array<Value>(list.length);
+    for (let index = 0; index < items.length; index += 1) items[index] = this.element(list, index);
+    return items;
   }
 
   /** The values of a map, by key. */
@@ -164,7 +176,7 @@ export class Value {
   assign(key: string, value: unknown): boolean {
     const holder = this.writable();
     if (holder === undefined) return false;
-    holder[key] = value;
+    writeProperty(holder, key, value);
     return true;
   }
 
@@ -172,8 +184,8 @@ export class Value {
     if (this.raw !== undefined) return isPlainObject(this.raw) ? this.raw : undefined;
     const holder = typeof this.key === "string" ? this.parent?.writable() : undefined;
     if (holder === undefined) return undefined;
-    holder[this.key] ??= {};
-    return holder[this.key] as Record<string, unknown>;
+    writeProperty(holder, String(this.key), readProperty(holder, this.key) ?? {});
+    return readProperty(holder, this.key) as Record<string, unknown>;
   }
 
   /** Whether this value or a noted value below it is unknown. */
@@ -235,14 +247,6 @@ export class Value {
   }
 }
 
-function isUnknownValue(raw: unknown): boolean {
-  return raw === UNKNOWN || raw === REDACTED;
-}
-
-function isPlainObject(raw: unknown): raw is Record<string, unknown> {
-  return typeof raw === "object" && raw !== null && !Array.isArray(raw);
-}
-
 /** The API server merges these lists by these fields of their items, and replaces all other lists. */
 const mergeKeys: Readonly<Record<string, readonly string[]>> = {
   containers: ["name"],
@@ -288,14 +292,4 @@ function identityOf(item: unknown, keys: readonly string[]): string | undefined 
 function describe(raw: unknown): string {
   const type = typeof raw;
   return type === "object" ? "an object" : `the ${type} ${printable(String(raw).slice(0, 60))}`;
-}
-
-/** Reads one property. Pulumi's policy SDK throws for properties that are unknown in a preview. */
-function readProperty(holder: object, key: string | number): unknown {
-  try {
-    return (holder as Record<string | number, unknown>)[key];
-  } catch (error) {
-    if (error instanceof Error && "unknownTypeSentinel" in error) return UNKNOWN;
-    throw error;
-  }
 }

@@ -1,6 +1,6 @@
 import type { Endpoint } from "./endpoints.ts";
 import type { NetworkModel } from "./model.ts";
-import type { Direction, NetworkPolicy, Rule } from "./objects.ts";
+import { isAddress, isPods, type Direction, type NetworkPolicy, type Rule } from "./objects.ts";
 import { allOf, anyOf, not, type Verdict } from "./verdict.ts";
 
 /** Whether some policy isolates pods for a direction, so that they allow only what policies allow. */
@@ -30,4 +30,10 @@ export function allowed(
     ...pods.possiblePolicies.map((policy) => allOf(["maybe", by(policy)])),
     model.hasOtherPolicies(pods.namespace) ? "maybe" : "no",
   ]);
+}
+
+/** Whether a rule has peers that are not pods. */
+export function includesAddresses({ peers }: Rule): Verdict {
+  if (peers === undefined) return "yes";
+  return anyOf(peers.map((peer) => (isPods(peer) ? "no" : isAddress(peer) ? "yes" : "maybe")));
 }

@@ -10,12 +10,14 @@ export interface DnsServer extends Endpoint {
   readonly ports: PodPorts;
 }
 
+export const defaultDns = { namespace: "kube-system", podLabels: { "k8s-app": "kube-dns" }, port: 53 };
+
 /** The cluster's DNS pods, which stacks usually do not create themselves. */
 export function dnsServerOf(
   { dns: settings = {} }: NetworkSettings,
   namespaces?: ReadonlyMap<string, Endpoint["namespace"]>,
 ): DnsServer {
-  const { namespace = "kube-system", podLabels = { "k8s-app": "kube-dns" }, port = 53 } = settings;
+  const { namespace, podLabels, port } = { ...defaultDns, ...settings };
   const labels = Labels.of(Object.entries(podLabels));
   const declared: readonly ContainerPort[] = [
     { name: "dns", port, protocol: "UDP" },

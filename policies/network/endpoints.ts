@@ -1,7 +1,7 @@
 import type { Subject } from "../crossguard/exemption.ts";
-import { title, type KubernetesObject } from "../kubernetes/objects.ts";
-import { containerName, containersOf, type PodTemplate } from "../kubernetes/pods.ts";
-import type { Value } from "../kubernetes/value.ts";
+import { title, type KubernetesObject, type PodTemplate } from "../kubernetes/objects.ts";
+import { containerName, containersOf } from "../kubernetes/pods.ts";
+import { Notes, type Value } from "../kubernetes/value.ts";
 import { generatedLabels } from "./generated-labels.ts";
 import { Labels, type LabelValue } from "./labels.ts";
 import type { NetworkPolicy } from "./objects.ts";
@@ -44,6 +44,8 @@ export interface Endpoint {
 /** The pods of a workload of the stack. */
 export interface Workload extends Endpoint {
   readonly subject: Subject;
+  /** For advisory rules: unknown values that they read are not reported. */
+  readonly spec: Value;
   readonly labels: Labels;
   /** Undefined if unknown, which is noted on access. */
   readonly dnsPolicy: string | undefined;
@@ -83,6 +85,7 @@ export function readWorkload(
     namespace,
     title: title(object),
     subject: object,
+    spec: spec.withNotes(new Notes()),
     labels,
     ports: readPorts(spec, object.notes.malformed.size > 0),
     hostNetwork: hostNetwork.isUnknown ? "maybe" : verdict(flag),

@@ -5,11 +5,12 @@ import { directions, isAddress, isPods, type NetworkPolicy, type Peer, type PodP
 import { appliedRules } from "./rule.ts";
 import type { Verdict } from "./verdict.ts";
 import { requiredValue, selectsAll, showSelector } from "./selector.ts";
+import { showRule } from "./show.ts";
 
 /** Selectors that mean something else than they appear to, or may, depending on unknown values. */
 export interface Pitfall {
   /** Undefined if it is not certain. */
-  readonly found?: { readonly message: string; readonly fix: string };
+  readonly found?: { readonly message: string; readonly fix: string; readonly values?: readonly string[] };
   /** Peers that match other pods than intended. Other rules do not report the consequences. */
   readonly misreadPeers: readonly Peer[];
   /** Whether a peer was intended for these pods, although it does not match them. */
@@ -35,22 +36,31 @@ export function pitfallOf(model: NetworkModel, policy: NetworkPolicy, peer: Peer
 
 function* findAll(model: NetworkModel, policy: NetworkPolicy): Iterable<Pitfall> {
   yield* ineffectiveRules(policy);
-  for (const { rule } of appliedRules(policy)) {
-    const splitPeers = [...splitPeer(model, policy, rule)];
-    yield* splitPeers;
-    for (const peer of (rule.peers ?? []).filter(isPods)) {
-      const isSplit = splitPeers.some(({ misreadPeers }) => misreadPeers.includes(peer));
-      if (!isSplit) yield* ownNamespaceOnly(model, policy, peer);
-      yield* podsOfAnyNamespace(policy, peer);
-      yield* missingNamespaceLabel(model, policy, peer);
+  for (const applied of appliedRules(policy)) {
+    let values: readonly string[] | undefined;
+    for (const pitfall of inRule(model, policy, applied.rule)) {
+      values ??= [showRule(applied)];
+      yield { ...pitfall, found: pitfall.found && { ...pitfall.found, values } };
     }
+  }
+}
+
+function* inRule(model: NetworkModel, policy: NetworkPolicy, rule: Rule): Iterable<Pitfall> {
+  const splitPeers = [...splitPeer(model, policy, rule)];
+  yield* splitPeers;
+  for (const peer of (rule.peers ?? []).filter(isPods)) {
+    const isSplit = splitPeers.some(({ misreadPeers }) => misreadPeers.includes(peer));
+    if (!isSplit) yield* ownNamespaceOnly(model, policy, peer);
+    yield* podsOfAnyNamespace(policy, peer);
+    yield* missingNamespaceLabel(model, policy, peer);
   }
 }
 
 const noPods = () => false;
 
 /** Rules of a direction that `policyTypes` does not list have no effect. */
-function* ineffectiveRules({ object, isolates, rules }: NetworkPolicy): Iterable<Pitfall> {
+function* ineffectiveRules(policy: NetworkPolicy): Iterable<Pitfall> {
+  const { object, isolates, rules } = policy;
   for (const direction of directions) {
     const certain = rules[direction].some(({ isIncomplete }) => !isIncomplete);
     if (isolates[direction] !== "no" || !certain) continue;
@@ -59,6 +69,7 @@ function* ineffectiveRules({ object, isolates, rules }: NetworkPolicy): Iterable
       found: {
         message: `${title(object)} has ${direction} rules without effect: policyTypes does not list ${type}.`,
         fix: `add ${type} to policyTypes, or remove the rules`,
+        values: rules[direction].map((rule) => showRule({ policy, direction, rule })),
       },
       misreadPeers: [],
       isIntendedFor: noPods,

@@ -1,10 +1,11 @@
-import type { StackValidationPolicy } from "@pulumi/policy";
+import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import { Reporter, type PolicyFacts } from "../crossguard/report.ts";
-import { levelSchema, schemaOf } from "../crossguard/settings.ts";
+import { levelSchema, schemaOf, weakest, type ViolationLevel } from "../crossguard/settings.ts";
+import { groupBy } from "../kubernetes/group-by.ts";
 import type { Resource } from "../kubernetes/objects.ts";
 import { NetworkModel } from "./model.ts";
-import type { NetworkSettings } from "./rule.ts";
+import type { NetworkSettings, RuleContext } from "./rule.ts";
 import { networkRules } from "./rules/index.ts";
 
 const facts: PolicyFacts = {
@@ -39,14 +40,15 @@ const facts: PolicyFacts = {
 };
 
 /** Checks all network policies of a stack against all its workloads, on one model. */
-export function network(shared: SharedExemptions): StackValidationPolicy {
+export function network(shared: SharedExemptions): PackPolicy {
   return {
     ...facts,
     severity: "high",
     remediationSteps: "Each violation ends with its fix.",
     url: "https://kubernetes.io/docs/concepts/services-networking/network-policies/",
     validateStack: (args, report) => {
-      const model = new NetworkModel(args.resources);
+      // The engine's order varies, and texts that list objects must not: a baseline holds them.
+      const model = new NetworkModel(args.resources.toSorted((a, b) => (a.urn < b.urn ? -1 : 1)));
       const reporter = new Reporter<NetworkSettings>(facts, args.getConfig(), shared, report);
       validate(model, reporter, stackOf(args.resources));
     },
@@ -54,8 +56,11 @@ export function network(shared: SharedExemptions): StackValidationPolicy {
 }
 
 function validate(model: NetworkModel, reporter: Reporter<NetworkSettings>, stack: string): void {
-  const elsewhere = new Set(unreadPoliciesOf(model));
-  const context = { settings: reporter.settings, elsewhere: (what: string) => void elsewhere.add(what) };
+  const undecided = new Map<string, Undecided>();
+  const elsewhere: RuleContext["elsewhere"] = (value, namespace, atMost) =>
+    undecided.set(value, { value, namespace, atMost });
+  noteUnreadPolicies(model, elsewhere);
+  const context = { settings: reporter.settings, elsewhere };
   for (const { id, why, fix: usual, level, find } of networkRules) {
     for (const { subject, fix = usual, ...finding } of find(model, context)) {
       reporter.report(subject, {
@@ -69,22 +74,41 @@ function validate(model: NetworkModel, reporter: Reporter<NetworkSettings>, stac
   }
   for (const object of model.objects) reporter.reportUnknown(object);
   for (const object of model.validated) reporter.reportMalformed(object);
-  const whole = { kind: "Stack", namespace: undefined, name: "", urn: stack };
-  reporter.reportUnusedExemptions(whole);
-  if (elsewhere.size === 0) return;
-  reporter.report(whole, {
-    control: "elsewhere",
-    level: reporter.settings.elsewhere ?? "advisory",
-    message: "Not checked, because this stack alone does not show it:",
-    details: [...elsewhere],
-    why: "Objects that this pack cannot see may allow or deny connections.",
-    fix: 'check these in the cluster, or hide this report with network.elsewhere: "disabled"',
-  });
+  reportElsewhere(undecided.values(), reporter, stack);
+}
+
+interface Undecided {
+  readonly value: string;
+  readonly namespace: string | undefined;
+  readonly atMost: ViolationLevel | undefined;
+}
+
+/** One list for each level that the namespaces have. */
+function reportElsewhere(all: Iterable<Undecided>, reporter: Reporter<NetworkSettings>, urn: string): void {
+  const stack = { kind: "Stack", namespace: undefined, name: "", urn };
+  const [control, level] = ["elsewhere", reporter.settings.elsewhere ?? "advisory"] as const;
+  const byLevel = groupBy(all, ({ namespace, atMost }) =>
+    weakest(reporter.levelOf(stack, { control, level, namespace }), atMost),
+  );
+  for (const [finalLevel, items] of byLevel) {
+    reporter.report(stack, {
+      control,
+      finalLevel,
+      message: "Not checked, because this stack alone does not show it:",
+      details: items.map(({ value }) => value),
+      // Without positions, which change when rules are reordered.
+      values: items.map(({ value }) => value.replace(/\[\d+\]/g, "")),
+      why: "Objects that this pack cannot see may allow or deny connections.",
+      fix: 'check these in the cluster, or hide this report with network.elsewhere: "disabled"',
+    });
+  }
 }
 
 /** Unread objects that may allow or deny connections; where they may apply, no rule is reported as missing. */
-export function unreadPoliciesOf({ namespaces, unreadPolicies }: NetworkModel): readonly string[] {
-  return [...unreadPolicies, ...[...namespaces.values()].flatMap((namespace) => namespace.unreadPolicies)];
+export function noteUnreadPolicies(model: NetworkModel, elsewhere: RuleContext["elsewhere"]): void {
+  for (const what of model.unreadPolicies) elsewhere(what, undefined);
+  for (const { name, unreadPolicies } of model.namespaces.values())
+    for (const what of unreadPolicies) elsewhere(what, name);
 }
 
 function stackOf(resources: readonly Resource[]): string {

@@ -1,4 +1,5 @@
 import type { Subject } from "../crossguard/exemption.ts";
+import type { Finding } from "../crossguard/finding.ts";
 import type { Settings, ViolationLevel } from "../crossguard/settings.ts";
 import type { NetworkModel } from "./model.ts";
 import { directions, type Direction, type NetworkPolicy, type Rule } from "./objects.ts";
@@ -31,16 +32,12 @@ export interface NetworkRule {
 
 export interface RuleContext {
   readonly settings: NetworkSettings;
-  /** Collects what depends on objects outside the stack. */
-  readonly elsewhere: (what: string) => void;
+  /** Collects what depends on objects outside the stack, with the namespace whose level applies, and a highest level. */
+  readonly elsewhere: (what: string, namespace: string | undefined, atMost?: ViolationLevel) => void;
 }
 
-export interface NetworkFinding {
+export interface NetworkFinding extends Pick<Finding, "message" | "details" | "values" | "namespace" | "fix"> {
   readonly subject: Subject;
-  readonly message: string;
-  /** Lines below the message. */
-  readonly details?: readonly string[];
-  readonly fix?: string;
 }
 
 /** A rule of a policy that is in effect. */

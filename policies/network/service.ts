@@ -5,6 +5,7 @@ import type { Verdict } from "./verdict.ts";
 
 export interface ServicePort {
   readonly path: string;
+  readonly name: string | undefined;
   readonly port: number;
   readonly target: number | string;
   readonly protocol: Protocol;

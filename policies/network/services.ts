@@ -15,7 +15,7 @@ export function readService(object: KubernetesObject): Service {
   const read = entries.items().map((entry): ServicePort | undefined => {
     const [protocol, targetPort] = [entry.get("protocol"), entry.get("targetPort")];
     const [port, target] = [entry.get("port").integer(), targetPort.integerOrText()];
-    const known = { path: entry.path, protocol: readProtocol(protocol) };
+    const known = { path: entry.path, name: entry.get("name").textIfKnown(), protocol: readProtocol(protocol) };
     if (port === undefined || protocol.isUnknown || targetPort.isUnknown) return undefined;
     return { ...known, port, target: target || port };
   });

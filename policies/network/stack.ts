@@ -1,12 +1,16 @@
+import { mayCreatePods } from "../kubernetes/custom-kinds.ts";
 import {
+  isRelease,
   objectsOf,
   title,
   unreadableList,
   type KindFilter,
   type KubernetesObject,
+  type PodTemplate,
   type Resource,
 } from "../kubernetes/objects.ts";
-import { customPodTemplateOf, createsPods, podTemplateOf, type PodTemplate } from "../kubernetes/pods.ts";
+import { affectedNamespace, isOtherEngine } from "../kubernetes/other-engines.ts";
+import { customPodTemplateOf, createsPods, podTemplateOf } from "../kubernetes/pods.ts";
 import { printable } from "../kubernetes/printable.ts";
 import { validate } from "../kubernetes/validation/index.ts";
 import { validateTemplate } from "../kubernetes/validation/pod-template.ts";
@@ -14,10 +18,9 @@ import { namespaceOf, readWorkload, type Namespace, type Workload } from "./endp
 import { selectsByOrdinal, ordinalPods } from "./generated-labels.ts";
 import { Labels } from "./labels.ts";
 import { isPods, readNetworkPolicy, type NetworkPolicy } from "./objects.ts";
-import { affectedNamespace, isOtherEngine } from "./other-engines.ts";
 import { applyPatches } from "./patches.ts";
+import type { Service } from "./service.ts";
 import { readService } from "./services.ts";
-import { mayCreatePods } from "./unread-pods.ts";
 import { isWebhook, readWebhooks, type Webhook } from "./webhooks.ts";
 
 const kinds = ["Namespace", "NetworkPolicy", "PodDisruptionBudget", "Service", unreadableList.kind];
@@ -25,7 +28,7 @@ const kinds = ["Namespace", "NetworkPolicy", "PodDisruptionBudget", "Service", u
 const isRead: KindFilter = (group, kind) => {
   return (
     kinds.includes(kind) ||
-    createsPods(kind) ||
+    createsPods({ group, kind }) ||
     isWebhook(kind) ||
     isOtherEngine(group, kind) ||
     mayCreatePods(group, kind)
@@ -49,11 +52,15 @@ export class NetworkStack {
   readonly objects: KubernetesObject[] = [];
   /** Validated objects, with what the API server would reject. */
   readonly validated: KubernetesObject[] = [];
+  private readonly resources: readonly Resource[];
+  private readonly services = new Map<string, Service>();
 
   constructor(resources: readonly Resource[]) {
+    this.resources = resources;
     const objects = applyPatches(resources.flatMap((resource) => objectsOf(resource, isRead)));
     this.objects.push(...objects);
-    for (const object of objects) if (object.namespace === undefined) noteUnknownNamespace(object);
+    for (const object of objects)
+      if (object.namespace === undefined && !isRelease(object)) noteUnknownNamespace(object);
     for (const object of objects) this.readNamespace(object);
     for (const object of objects) this.readRest(object);
     for (const { services } of this.namespaces.values()) services.push(...this.unknownNamespace.services);
@@ -69,6 +76,15 @@ export class NetworkStack {
       this.namespaces.set(name, namespace);
     }
     return namespace;
+  }
+
+  /** Reads more kinds, for advisory rules. Their unknown values are not reported. */
+  read(filter: KindFilter): readonly KubernetesObject[] {
+    return applyPatches(this.resources.flatMap((resource) => objectsOf(resource, filter)));
+  }
+
+  service(namespace: string | undefined, name: string | undefined): Service | undefined {
+    return namespace === undefined || name === undefined ? undefined : this.services.get(`${namespace}/${name}`);
   }
 
   private readNamespace(object: KubernetesObject): void {
@@ -95,7 +111,9 @@ export class NetworkStack {
       if (policy.namespace !== undefined) this.namespace(policy.namespace).policies.push(policy);
       this.validated.push(object);
     } else if (kind === "Service" && group === "core" && !partial) {
-      this.namespace(object.namespace).services.push(readService(object));
+      const service = readService(object);
+      this.namespace(object.namespace).services.push(service);
+      this.services.set(`${object.namespace}/${object.knownName}`, service);
       this.validated.push(object);
     } else if (kind === unreadableList.kind && group === unreadableList.group) {
       this.unreadPods.push(title(object));
@@ -120,7 +138,7 @@ export class NetworkStack {
   private readWorkload(object: KubernetesObject, splitsByOrdinal: boolean): void {
     const { group, kind, partial } = object;
     if (partial || kind === "PodTemplate") return;
-    if (createsPods(kind)) this.addWorkload(object, podTemplateOf(object), splitsByOrdinal);
+    if (createsPods({ group, kind })) this.addWorkload(object, podTemplateOf(object), splitsByOrdinal);
     else if (mayCreatePods(group, kind)) this.addCustom(object);
   }
 
@@ -145,12 +163,9 @@ export class NetworkStack {
       this.addWorkload(object, template, false);
       return;
     }
-    const isRelease = object.group === "helm.sh";
-    const at = isRelease ? object.value.get("namespace") : undefined;
-    const name = at === undefined ? object.namespace : at.isUnknown ? undefined : (at.text() ?? "default");
-    const { unreadPods, unreadPolicies } = name === undefined ? this : this.namespace(name);
-    unreadPods.push(title({ ...object, namespace: name }));
-    if (isRelease) unreadPolicies.push(`whether ${title({ ...object, namespace: name })} deploys network policies`);
+    const { unreadPods, unreadPolicies } = object.namespace === undefined ? this : this.namespace(object.namespace);
+    unreadPods.push(title(object));
+    if (isRelease(object)) unreadPolicies.push(`whether ${title(object)} deploys network policies`);
   }
 }
 

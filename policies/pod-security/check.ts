@@ -23,6 +23,8 @@ export type Rule = (pod: Pod) => Violation | undefined;
 export interface Violation {
   readonly reason: string;
   readonly detail: string;
+  /** The fix, if it depends on the version. @default that of the check */
+  readonly fix?: string;
   /** The fields to change. */
   readonly fields: readonly Field[];
   /** The violating containers; empty if the pod itself violates the rule. */
@@ -33,7 +35,12 @@ export interface Field {
   readonly path: string;
   /** The current value. */
   readonly value: string;
+  /** What exemptions can name one by one. @default the value, without quotes */
+  readonly values?: readonly string[];
 }
+
+/** The value of a missing field, in messages and exemptions. */
+export const notSet = "not set";
 
 /** Evaluates a rule for Linux pods only, because Windows pods cannot set its fields. */
 export function exceptOnWindows(rule: Rule): Rule {
@@ -104,9 +111,9 @@ export function fieldsAt(places: readonly Place[], field: string, value: (place:
 }
 
 export function annotationField({ annotationsPath }: Pod, key: string, value: string): Field {
-  return { path: `${annotationsPath}[${JSON.stringify(key)}]`, value: show(value) };
+  return { path: `${annotationsPath}[${JSON.stringify(key)}]`, value: show(value), values: [`${key}=${value}`] };
 }
 
 export function show(value: string | number | boolean | undefined): string {
-  return value === undefined ? "not set" : JSON.stringify(value);
+  return value === undefined ? notSet : JSON.stringify(value);
 }

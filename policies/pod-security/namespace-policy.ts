@@ -1,4 +1,4 @@
-import type { ResourceValidationPolicy } from "@pulumi/policy";
+import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import type { Reporter } from "../crossguard/report.ts";
 import { resourcePolicy } from "../crossguard/resource-policy.ts";
@@ -24,7 +24,7 @@ export interface PodSecurityNamespaceSettings extends Settings {
 }
 
 /** In a namespace without labels, admission is off: the API server admits any pod, from any stack. */
-export function podSecurityNamespace(shared: SharedExemptions): ResourceValidationPolicy {
+export function podSecurityNamespace(shared: SharedExemptions): PackPolicy {
   return resourcePolicy<PodSecurityNamespaceSettings>(
     {
       name: "pod-security-namespace",
@@ -40,7 +40,7 @@ export function podSecurityNamespace(shared: SharedExemptions): ResourceValidati
         { controls: ["malformed", "unknown"] },
       ),
       url: "https://kubernetes.io/docs/tasks/configure-pod-container/enforce-standards-namespace-labels/",
-      applies: (kind) => kind === "Namespace",
+      applies: ({ kind }) => kind === "Namespace",
       validate: (object, reporter) => {
         for (const mode of reporter.settings.modes ?? ["enforce"]) judgeMode(object, mode, reporter);
         reporter.reportNotes(object);
@@ -58,21 +58,26 @@ function judgeMode(object: KubernetesObject, mode: Mode, reporter: Reporter<PodS
   // Reading an unknown value notes it.
   const [levelText, versionText] = [level.text(), version.text()];
 
-  const problems: { readonly is: string; readonly fix: string }[] = [];
+  const problems: { readonly is: string; readonly fix: string; readonly value: string }[] = [];
   const levelIs = level.isUnknownOrOmitted ? undefined : levelProblem(levelText, least, name);
-  if (levelIs !== undefined) problems.push({ is: levelIs, fix: `${name}: ${least}` });
+  if (levelIs !== undefined)
+    problems.push({ is: levelIs, fix: `${name}: ${least}`, value: `${mode}=${levelText ?? ""}` });
   const versionIs =
     version.isUnknownOrOmitted || least === "privileged"
       ? undefined
       : versionProblem(versionText, minimumVersion, pinned, `${name}-version`);
   const required = minimumVersion ?? "v1.N, the version of the cluster";
-  if (versionIs !== undefined) problems.push({ is: versionIs, fix: `${name}-version: ${required}` });
-  if (problems.length === 0) return;
-  reporter.report(object, {
-    message: `${title(object)}: ${problems.map(({ is }) => is).join(", and ")}.`,
+  if (versionIs !== undefined)
+    problems.push({
+      is: versionIs,
+      fix: `${name}-version: ${required}`,
+      value: `${mode}-version=${versionText ?? ""}`,
+    });
+  reporter.reportEach(object, problems, (some) => ({
+    message: `${title(object)}: ${some.map(({ is }) => is).join(", and ")}.`,
     why: "These labels turn on Pod Security admission, with rules that a cluster upgrade does not change.",
-    fix: `set the ${problems.length === 1 ? "label" : "labels"} ${problems.map(({ fix }) => fix).join(" and ")}`,
-  });
+    fix: `set the ${some.length === 1 ? "label" : "labels"} ${some.map(({ fix }) => fix).join(" and ")}`,
+  }));
 }
 
 function levelProblem(level: string | undefined, least: Level, label: string): string | undefined {

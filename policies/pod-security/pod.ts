@@ -57,6 +57,8 @@ export interface Container {
 export interface Volume {
   readonly path: string;
   readonly name: string;
+  /** The normalized path on the node, if it is a hostPath volume and the path is known. */
+  readonly hostPath?: string;
   /** The sources that are set. If empty, the API server defaults the volume to an emptyDir before admission. */
   readonly sources: readonly string[];
 }

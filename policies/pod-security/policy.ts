@@ -1,16 +1,18 @@
-import type { ResourceValidationPolicy } from "@pulumi/policy";
+import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
-import type { Exemption } from "../crossguard/exemption.ts";
 import type { Finding } from "../crossguard/finding.ts";
 import { Reporter, type PolicyFacts } from "../crossguard/report.ts";
 import { resourcePolicy } from "../crossguard/resource-policy.ts";
 import { schemaOf } from "../crossguard/settings.ts";
-import { title, type KubernetesObject } from "../kubernetes/objects.ts";
+import { stackPolicy } from "../crossguard/stack-policy.ts";
+import { title, type KubernetesObject, type PodTemplate } from "../kubernetes/objects.ts";
 import { createsPods, podTemplateOf } from "../kubernetes/pods.ts";
+import { checkAdmission } from "./admission.ts";
 import type { Check, Violation } from "./check.ts";
 import { checks } from "./checks/index.ts";
 import { activeChecks, type ActiveCheck } from "./evaluate.ts";
-import type { Container, Pod } from "./pod.ts";
+import { narrowed, occurrencesOf } from "./occurrences.ts";
+import type { Pod } from "./pod.ts";
 import { readPod } from "./read-pod.ts";
 import { remediation } from "./remediate.ts";
 import { standardOf, type PodSecuritySettings } from "./standard.ts";
@@ -29,7 +31,7 @@ const facts: PolicyFacts = {
   name: "pod-security",
   description: "Pods meet the Pod Security Standards as Kubernetes' own admission evaluates them.",
   configSchema: schemaOf(standardSchema, {
-    controls: [...checks.map(({ id }) => id), "malformed", "unknown"],
+    controls: [...checks.map(({ id }) => id), "admission", "malformed", "unknown"],
     namespace: standardSchema,
   }),
 };
@@ -38,7 +40,7 @@ const facts: PolicyFacts = {
  * Pod Security for every object that creates pods. Admission enforces it on pods only: the API server accepts a
  * workload whose template violates it, and the workload then never gets a pod.
  */
-export function podSecurity(shared: SharedExemptions): ResourceValidationPolicy {
+export function podSecurity(shared: SharedExemptions): PackPolicy {
   const policy = resourcePolicy<PodSecuritySettings>(
     {
       ...facts,
@@ -56,7 +58,8 @@ export function podSecurity(shared: SharedExemptions): ResourceValidationPolicy 
     },
     shared,
   );
-  return { ...policy, remediateResource: remediation(facts, shared) };
+  const { validateStack } = stackPolicy({ ...facts, validate: checkAdmission }, shared);
+  return { ...policy, validateStack, remediateResource: remediation(facts, shared) };
 }
 
 function validate(object: KubernetesObject, reporter: Reporter<PodSecuritySettings>): void {
@@ -66,71 +69,33 @@ function validate(object: KubernetesObject, reporter: Reporter<PodSecuritySettin
   if (template !== undefined) {
     const pod = readPod(template);
     const standard = `${level}:${showVersion(minor)}`;
-    for (const check of active) applyCheck(object, pod, check, standard, reporter);
-    if (object.partial) checkOmissions(object, pod, active, standard, reporter);
+    const report = (of: Pod, { check, rule }: ActiveCheck, adapt = (finding: Finding) => finding) => {
+      const whole = rule(of);
+      if (whole === undefined) return;
+      const all = occurrencesOf(of, rule);
+      reporter.reportEach(object, all, (some) =>
+        adapt(describe(object, standard, some === all ? whole : narrowed(whole, of, rule, some), check)),
+      );
+    };
+    for (const check of active) report(pod, check);
+    // Containers without an image only adjust those of an operator; `unchecked-pods` names such a template.
+    if (object.partial || (template.spec.isPartial && pod.containers.every(({ image }) => image))) {
+      const complete = readComplete(template);
+      const unless = `Unless ${object.partial ? "the patched object" : "its controller"} sets otherwise`;
+      for (const check of active.filter(({ rule }) => rule(pod) === undefined))
+        report(complete, check, (found) => ({
+          ...found,
+          message: `${unless}: ${found.message}`,
+          level: reporter.unknownLevel,
+        }));
+    }
   }
   reporter.reportNotes(object);
 }
 
-/** Applies one check without its exempted containers, and reports these as exempted. */
-function applyCheck(
-  object: KubernetesObject,
-  pod: Pod,
-  { check, rule }: ActiveCheck,
-  standard: string,
-  reporter: Reporter,
-): void {
-  const found = rule(pod);
-  if (found === undefined) return;
-  const finding = (violation: Violation) => describe(object, standard, violation, check);
-  const exempted = exemptedContainers(object, found.containers, check.id, reporter);
-  const left = exempted.size === 0 ? found : rule(without(pod, new Set(exempted.keys())));
-  if (left !== undefined) reporter.report(object, finding(left));
-  const [exemption] = exempted.values();
-  if (exemption !== undefined) reporter.reportExempted(object, finding(found), exemption);
-}
-
-/** The containers exempted by container or image. The reporter handles exemptions of whole objects. */
-function exemptedContainers(
-  object: KubernetesObject,
-  containers: readonly Container[],
-  control: string,
-  reporter: Reporter,
-): ReadonlyMap<Container, Exemption> {
-  if (reporter.exemption(object, control) !== undefined) return new Map();
-  return new Map(
-    containers.flatMap((container) => {
-      const exemption = reporter.exemption(object, control, container);
-      return exemption === undefined ? [] : [[container, exemption] as const];
-    }),
-  );
-}
-
-function without(pod: Pod, containers: ReadonlySet<Container>): Pod {
-  return { ...pod, containers: pod.containers.filter((container) => !containers.has(container)) };
-}
-
-/** Reports what a patch omits at the level `unknown`, because the patched object may set it. */
-function checkOmissions(
-  object: KubernetesObject,
-  patched: Pod,
-  active: readonly ActiveCheck[],
-  standard: string,
-  reporter: Reporter,
-): void {
-  const whole = podTemplateOf({ ...object, value: object.value.asComplete() });
-  if (whole === undefined) return;
-  const pod = readPod(whole);
-  for (const { check, rule } of active) {
-    const violation = rule(patched) === undefined ? rule(pod) : undefined;
-    if (violation === undefined) continue;
-    const finding = describe(object, standard, violation, check);
-    reporter.report(object, {
-      ...finding,
-      message: `Unless the patched object sets otherwise: ${finding.message}`,
-      level: reporter.unknownLevel,
-    });
-  }
+/** The pod that a partial template gives if nothing sets the fields that it omits. */
+function readComplete({ metadata, spec }: PodTemplate): Pod {
+  return readPod({ metadata: metadata.asComplete(), spec: spec.asComplete() });
 }
 
 function describe(object: KubernetesObject, standard: string, violation: Violation, check: Check): Finding {
@@ -140,6 +105,6 @@ function describe(object: KubernetesObject, standard: string, violation: Violati
     message: `${title(object)} would violate PodSecurity "${standard}": ${reason} (${detail})`,
     details: fields.map(({ path, value }) => `${path}: ${value}`),
     why: check.why,
-    fix: check.fix,
+    fix: violation.fix ?? check.fix,
   };
 }

@@ -1,5 +1,7 @@
-import { containerName, containersOf, type ContainerList, type PodTemplate } from "../kubernetes/pods.ts";
-import type { Value } from "../kubernetes/value.ts";
+import { posix } from "node:path";
+import type { PodTemplate } from "../kubernetes/objects.ts";
+import { containerName, containersOf, type ContainerList } from "../kubernetes/pods.ts";
+import { Notes, type Value } from "../kubernetes/value.ts";
 import type { Container, ContainerSecurityContext, Pod, PodSecurityContext, SecurityContext, Volume } from "./pod.ts";
 
 /**
@@ -127,7 +129,11 @@ function textOrEmpty(options: Value, key: string): string {
 }
 
 function readVolume(volume: Value): Volume {
+  const source = volume.get("hostPath");
+  // No verdict depends on the path, so nothing is noted about it.
+  const hostPath = source.isSet ? source.withNotes(new Notes()).get("path").text() : undefined;
   return {
+    hostPath: hostPath && posix.normalize(hostPath),
     path: volume.path,
     name: volume.get("name").textIfKnown() ?? "",
     sources: volume

@@ -1,64 +1,71 @@
-import type { ResourceRemediation } from "@pulumi/policy";
+import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import { Reporter, type PolicyFacts } from "../crossguard/report.ts";
-import { objectsOf, type KubernetesObject } from "../kubernetes/objects.ts";
+import { checkedObjectsOf } from "../kubernetes/custom-pods.ts";
+import type { KubernetesObject } from "../kubernetes/objects.ts";
 import { containerName, containersOf, podTemplateOf } from "../kubernetes/pods.ts";
 import type { Value } from "../kubernetes/value.ts";
+import { notSet } from "./check.ts";
 import { activeChecks } from "./evaluate.ts";
 import { standardOf, type PodSecuritySettings } from "./standard.ts";
 
-/** Whether a control of the standard applies to this container, or to the pod. */
-type IsRequired = (
-  control: string,
-  container?: { readonly name: string; readonly image: string | undefined },
-) => boolean;
+/** Whether a missing field of this container would block the update. */
+type IsRequired = (control: string, container: Value) => boolean;
 
 /**
  * Sets missing fields that are safe to set: a seccomp profile, no privilege escalation, dropped capabilities, and
  * runAsNonRoot where a non-root user is set. Keeps existing values, whose violations are reported. Idempotent.
  */
-export function remediation(facts: PolicyFacts, shared: SharedExemptions): ResourceRemediation {
+export function remediation(facts: PolicyFacts, shared: SharedExemptions): PackPolicy["remediateResource"] {
   return (args) => {
     const reporter = new Reporter<PodSecuritySettings>(facts, args.getConfig(), shared, () => undefined);
     let changed = false;
-    for (const object of objectsOf(args)) {
-      if (object.partial) continue;
+    for (const object of checkedObjectsOf(args)) {
       const { level, minor } = standardOf(reporter.settings, object.namespace);
       const active = new Set(activeChecks(level, minor).map(({ check }) => check.id));
-      const isRequired: IsRequired = (control, container) =>
-        active.has(control) && reporter.exemption(object, control, container) === undefined;
+      const isRequired: IsRequired = (control, value) => {
+        if (!active.has(control) || (reporter.levelOf(object, { control }) ?? "mandatory") !== "mandatory")
+          return false;
+        const container = { name: containerName(value), image: value.get("image").textIfKnown() };
+        return !reporter.isExempt(object, control, { container, value: notSet });
+      };
       changed = remediateObject(object, isRequired) || changed;
     }
-    return changed ? args.props : undefined;
+    return changed ? (args.props as object) : undefined;
   };
 }
 
 function remediateObject(object: KubernetesObject, isRequired: IsRequired): boolean {
   const spec = podTemplateOf(object)?.spec;
-  if (spec === undefined || spec.isUnknown || !spec.isObject()) return false;
+  if (spec === undefined || spec.isPartial || spec.isUnknown || !spec.isObject()) return false;
   const os = spec.get("os", "name");
   if (os.isUnknown) return false;
   const isLinux = os.text() !== "windows";
   const containers = containersOf(spec).map(({ value }) => value);
   let changed = false;
-  if (isLinux && isRequired("seccompProfile_restricted")) changed = setSeccompProfile(spec, containers) || changed;
+  if (isLinux) changed = setSeccompProfile(spec, containers, isRequired) || changed;
   const users = containers.map((container) => container.get("securityContext", "runAsUser").integer(0));
   const hasRootContainer = users.includes(0);
-  if (isRequired("runAsNonRoot") && !hasRootContainer) changed = setRunAsNonRoot(spec) || changed;
+  const isForAll = containers.length > 0 && containers.every((container) => isRequired("runAsNonRoot", container));
+  if (isForAll && !hasRootContainer) changed = setRunAsNonRoot(spec) || changed;
   for (const container of containers) {
-    const subject = { name: containerName(container), image: container.get("image").textIfKnown() };
-    if (isLinux && isRequired("allowPrivilegeEscalation", subject)) changed = denyEscalation(container) || changed;
-    if (isLinux && isRequired("capabilities_restricted", subject)) changed = dropAllCapabilities(container) || changed;
-    if (isRequired("runAsNonRoot", subject)) changed = setRunAsNonRoot(container, spec) || changed;
+    if (isLinux && isRequired("allowPrivilegeEscalation", container)) changed = denyEscalation(container) || changed;
+    if (isLinux && isRequired("capabilities_restricted", container))
+      changed = dropAllCapabilities(container) || changed;
+    if (isRequired("runAsNonRoot", container)) changed = setRunAsNonRoot(container, spec) || changed;
   }
   return changed;
 }
 
-/** Sets one profile on the pod for all containers, unless every container has its own. */
-function setSeccompProfile(spec: Value, containers: readonly Value[]): boolean {
-  const profile = spec.get("securityContext", "seccompProfile");
-  const lacking = containers.some((container) => !container.get("securityContext", "seccompProfile").isSet);
-  return !profile.isSet && lacking && spec.get("securityContext").assign("seccompProfile", { type: "RuntimeDefault" });
+/** Sets one profile on the pod, or one on each container if an exempted container would inherit the pod's. */
+function setSeccompProfile(spec: Value, containers: readonly Value[], isRequired: IsRequired): boolean {
+  const lacksProfile = (holder: Value) => !holder.get("securityContext", "seccompProfile").isSet;
+  const lacking = containers.filter(lacksProfile);
+  if (!lacksProfile(spec) || lacking.length === 0) return false;
+  const required = lacking.filter((container) => isRequired("seccompProfile_restricted", container));
+  return (required.length === lacking.length ? [spec] : required)
+    .map((holder) => holder.get("securityContext").assign("seccompProfile", { type: "RuntimeDefault" }))
+    .includes(true);
 }
 
 /** Skips privileged containers and CAP_SYS_ADMIN: the API server rejects `allowPrivilegeEscalation: false` there. */
@@ -87,7 +94,8 @@ function dropAllCapabilities(container: Value): boolean {
 /** For the pod, or for a container whose pod does not set it. */
 function setRunAsNonRoot(holder: Value, pod?: Value): boolean {
   const context = holder.get("securityContext");
-  const user = context.get("runAsUser");
+  const own = context.get("runAsUser");
+  const user = own.isSet || pod === undefined ? own : pod.get("securityContext", "runAsUser");
   const isAlreadySet = context.get("runAsNonRoot").isSet || pod?.get("securityContext", "runAsNonRoot").isSet === true;
   if (isAlreadySet || user.isUnknown) return false;
   const uid = user.integer() ?? 0;

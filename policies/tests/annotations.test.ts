@@ -100,7 +100,7 @@ describe("annotations of objects", () => {
 
   test("a malformed annotation exempts from nothing, and is reported", async () => {
     const format = 'its value must be "until YYYY-MM-DD because REASON"';
-    expect(await found(exempt("hostNamespaces", "it is the router"))).toEqual([
+    expect((await found(exempt("hostNamespaces", "it is the router"))).toSorted()).toEqual([
       [
         "exemptions",
         "mandatory",

@@ -1,17 +1,12 @@
-// Measures the start-up time of the compiled pack, its time and memory for large stacks, and its cost in the SDK's server,
-// which decodes the stack, compared with a pack whose policies do nothing. Run it with `npm run bench`.
+// Measures the start-up time of the compiled pack, and its time and memory for large stacks, decoding included. Run it with
+// `npm run bench`.
 import { spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { performance } from "node:perf_hooks";
 
 const require = createRequire(import.meta.url);
-const server = require("@pulumi/policy/server");
-const { unknownCheckingProxy } = require("@pulumi/policy");
-const analyzer = require("@pulumi/pulumi/proto/analyzer_pb");
-const { Struct } = require("google-protobuf/google/protobuf/struct_pb");
-const { KubernetesPolicies } = require("../bin/index.js");
-
 const pack = join(import.meta.dirname, "..");
 
 /** Workloads in namespaces of 100. Each has a policy that allows connections from the previous one and to the next. */
@@ -102,77 +97,47 @@ function of(type, props) {
   return { type: `kubernetes:${type}`, name: props.metadata.name, urn, props };
 }
 
-const packs = {
-  /** Calls the pack's policies directly, as the SDK does. */
-  async judging(resources) {
-    const { policies } = new KubernetesPolicies();
-    const proxied = resources.map((resource) => ({
-      ...resource,
-      props: unknownCheckingProxy(resource.props),
-      getConfig: () => ({}),
-    }));
-    let found = 0;
-    const report = () => (found += 1);
-    for (const policy of policies) {
-      const { validateResource = () => undefined } = policy;
-      const only = validateResource.__pulumiType;
-      for (const resource of proxied)
-        if (only === undefined || only === resource.type) await validateResource(resource, report);
-      await policy.validateStack?.({ resources: proxied, getConfig: () => ({}) }, report);
-    }
-    return found;
-  },
-  /** The SDK's server with the pack, and with policies that do nothing as the baseline. */
-  server: (resources) => throughServer(resources, new KubernetesPolicies().policies),
-  baseline: (resources) =>
-    throughServer(resources, [
-      { name: "each", description: "", validateResource: () => undefined },
-      { name: "stack", description: "", validateStack: () => undefined },
-    ]),
-};
-
-async function throughServer(resources, policies) {
-  const invoke = (make, request) =>
-    new Promise((resolve, reject) => {
-      const done = (error, response) => (error ? reject(error) : resolve(response.getDiagnosticsList().length));
-      void make("bench", "1.0.0", "mandatory", policies)({ request: received(request) }, done);
-    });
-  let found = 0;
-  for (const resource of resources) found += await invoke(server.makeAnalyzeRpcFun, message(resource));
-  const request = new analyzer.AnalyzeStackRequest();
-  request.setResourcesList(resources.splice(0).map(message));
-  return found + (await invoke(server.makeAnalyzeStackRpcFun, request));
+/** Prints the engine's request for the stack, in parts: protobuf reads a concatenation as one message. */
+function encode(workloads) {
+  const { AnalyzerResource, AnalyzeStackRequest } = require("@pulumi/pulumi/proto/analyzer_pb");
+  const { Struct } = require("google-protobuf/google/protobuf/struct_pb");
+  for (const { type, name, urn, props } of stackOf(workloads)) {
+    const resource = new AnalyzerResource()
+      .setType(type)
+      .setName(name)
+      .setUrn(urn)
+      .setProperties(Struct.fromJavaScript(props));
+    process.stdout.write(new AnalyzeStackRequest().setResourcesList([resource]).serializeBinary());
+  }
 }
 
-function message({ type, name, urn, props }) {
-  const resource = new analyzer.AnalyzerResource();
-  resource.setType(type);
-  resource.setName(name);
-  resource.setUrn(urn);
-  resource.setProperties(Struct.fromJavaScript(props));
-  resource.setOptions(new analyzer.AnalyzerResourceOptions());
-  return resource;
-}
-
-/** Serializes and deserializes a request, as between engine and server. */
-function received(request) {
-  return request.constructor.deserializeBinary(request.serializeBinary());
-}
-
-async function measure(kind, workloads) {
-  const resources = stackOf(workloads);
+/** Analyzes each resource of the stack on standard input, then the stack, as a preview does. */
+function evaluate() {
+  const { Analyzer } = require("../bin/server/analyzer.js");
+  const analyzer = new Analyzer(require("../bin/policies.js").packPolicies());
+  require("../bin/server/young-generation.js").limitYoungGeneration();
+  const stack = readFileSync(0);
+  const reader = require("protobufjs/minimal").Reader.create(stack);
   const start = { wall: performance.now(), cpu: process.cpuUsage() };
-  const found = await packs[kind](resources);
+  let found = 0;
+  while (reader.pos < reader.len) found += analyzer.analyze(reader.skip().bytes()).getDiagnosticsList().length;
+  found += analyzer.analyzeStack(stack).getDiagnosticsList().length;
   const { user, system } = process.cpuUsage(start.cpu);
   const peak = process.resourceUsage().maxRSS / 1024;
   return { wall: performance.now() - start.wall, cpu: (user + system) / 1000, peak, found };
 }
 
-function run(script, ...args) {
+function run(args, input) {
   const start = performance.now();
-  const { stdout, stderr } = spawnSync(process.execPath, [...script, ...args], { cwd: pack, encoding: "utf8" });
-  if (stderr !== "") throw new Error(stderr);
+  const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: pack, input, maxBuffer: Infinity });
+  if (stderr.length > 0) throw new Error(String(stderr));
   return { wall: performance.now() - start, stdout };
+}
+
+/** Encoding is the engine's work, so it has a process of its own. */
+function measure(workloads) {
+  const stack = run([import.meta.filename, "encode", String(workloads)]).stdout;
+  return JSON.parse(run([import.meta.filename, "evaluate"], stack).stdout);
 }
 
 function bootTime(script) {
@@ -180,23 +145,18 @@ function bootTime(script) {
   return Math.min(...Array.from({ length: 7 }, () => run(["-e", code]).wall));
 }
 
-const [kind, size] = process.argv.slice(2);
-if (kind !== undefined) {
-  console.log(JSON.stringify(await measure(kind, Number(size))));
-} else {
+const [mode, size] = process.argv.slice(2);
+if (mode === "encode") encode(Number(size));
+else if (mode === "evaluate") console.log(JSON.stringify(evaluate()));
+else if (mode === "judging") console.log(JSON.stringify(measure(Number(size))));
+else {
   const startup = bootTime('require("./bin/pack.js")') - bootTime("console.log()");
   console.log(`start-up: ${Math.round(startup)} ms more than plain Node (target: 800 ms)`);
-  const measured = (of, workloads) => JSON.parse(run([import.meta.filename], of, String(workloads)).stdout);
   for (const workloads of [500, 1000, 2000]) {
-    const { wall, cpu, peak, found } = measured("judging", workloads);
+    const { wall, cpu, peak, found } = measure(workloads);
     console.log(
       `${workloads} workloads and as many network policies: ${Math.round(wall)} ms (${Math.round(cpu)} ms CPU time), ` +
-        `peak ${Math.round(peak)} MiB, ${found} violations (target for 2000: 5000 ms, 512 MiB)`,
+        `peak ${Math.round(peak)} MiB, ${found} violations (target for 2000: 2000 ms, 256 MiB)`,
     );
   }
-  const [baseline, server] = [measured("baseline", 1000), measured("server", 1000)];
-  console.log(
-    `1000 of each through the SDK's server: ${(server.cpu / baseline.cpu).toFixed(2)} times the CPU time and ` +
-      `${(server.peak / baseline.peak).toFixed(2)} times the memory of a pack whose policies do nothing`,
-  );
 }

@@ -41,9 +41,10 @@ export class RunningPack {
     });
   }
 
-  static async start(): Promise<RunningPack> {
+  static async start({ program = "bin/pack.js", env = {} } = {}): Promise<RunningPack> {
     const directory = join(__dirname, "..");
-    const child = spawn(process.execPath, [join(directory, "bin", "pack.js")], {
+    const child = spawn(process.execPath, [join(directory, program)], {
+      env: { ...process.env, ...env },
       cwd: directory,
       stdio: ["ignore", "pipe", "inherit"],
     });
@@ -64,7 +65,7 @@ export class RunningPack {
   /** Replaces the configuration of all policies, then analyzes the stack's root resource, as the engine does. */
   async configure(args: KubernetesPoliciesArgs = {}): Promise<void> {
     const request = new proto.ConfigureAnalyzerRequest();
-    for (const policy of this.policies) {
+    for (const policy of new Set([...this.policies, ...Object.keys(args)])) {
       const given = args[policy as keyof KubernetesPoliciesArgs] ?? {};
       const { enforcementLevel, ...settings } = typeof given === "string" ? { enforcementLevel: given } : given;
       const config = new proto.PolicyConfig();

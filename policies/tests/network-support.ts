@@ -1,6 +1,6 @@
 import { title, type Resource } from "../kubernetes/objects.ts";
 import { NetworkModel } from "../network/model.ts";
-import { unreadPoliciesOf } from "../network/policy.ts";
+import { noteUnreadPolicies } from "../network/policy.ts";
 import type { NetworkSettings } from "../network/rule.ts";
 import { networkRules } from "../network/rules/index.ts";
 import { resource, restrictedSpec, type Json } from "./support.ts";
@@ -21,8 +21,9 @@ export function elsewhere(resources: readonly Resource[], settings: NetworkSetti
 /** Runs all rules of the policy `network` on a stack. */
 export function runRules(resources: readonly Resource[], settings: NetworkSettings = {}) {
   const model = new NetworkModel(resources);
-  const elsewhere = new Set(unreadPoliciesOf(model));
+  const elsewhere = new Set<string>();
   const context = { settings, elsewhere: (what: string) => void elsewhere.add(what) };
+  noteUnreadPolicies(model, context.elsewhere);
   const all = networkRules.flatMap(({ id, find, fix: usual }) =>
     Array.from(find(model, context), ({ subject, message, details = [], fix = usual }) => ({
       id,

@@ -24,6 +24,8 @@ export function testOwnStack(stack: string, additions: Parameters<typeof planOf>
       }),
     );
     expect(resources.length).toBeGreaterThan(90);
-    expect(found.filter(({ level }) => level === "mandatory").map(({ message }) => message)).toEqual([]);
+    const isNote = (message: string) => /^Exempted \(|^ {2}Control: (elsewhere|unknown)$/m.test(message);
+    const findings = found.filter(({ level, message }) => level === "mandatory" || !isNote(message));
+    expect(findings.map(({ message }) => message)).toEqual([]);
   });
 }

@@ -34,6 +34,7 @@ test("a violation names object, check, fields and fix, and is advisory by defaul
         'Deployment front/shop would violate PodSecurity "restricted:latest": privileged ' +
         '(container "app" must not set securityContext.privileged=true)\n' +
         "  spec.template.spec.containers[0].securityContext.privileged: true\n" +
+        "  Control: privileged\n" +
         "  Why: A privileged container is root on the node.\n" +
         "  Fix: remove securityContext.privileged.",
     },

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import manifest from "../package.json";
 
 /** The package as published: the tarball of `npm pack`, unpacked in an empty directory with its dependencies. */
 let directory: string;
@@ -18,7 +19,7 @@ beforeAll(() => {
   mkdirSync(installed, { recursive: true });
   execFileSync("tar", ["-xzf", join(directory, tarball), "--strip-components=1", "-C", installed]);
   // Only the dependencies in package.json, so that the pack fails here if it needs another one.
-  for (const name of ["@pulumi/policy", "@pulumi/pulumi"]) {
+  for (const name of Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies })) {
     mkdirSync(dirname(join(modules, name)), { recursive: true });
     symlinkSync(dirname(require.resolve(`${name}/package.json`)), join(modules, name));
   }

@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { networkRules } from "../network/rules/index.ts";
 import { KubernetesPolicies } from "../policies.ts";
 import { checks } from "../pod-security/checks/index.ts";
 
@@ -11,8 +10,7 @@ test("the README names every policy, every control and every setting", () => {
   const settings = policies.flatMap(({ configSchema }) => Object.keys(configSchema?.properties ?? {}));
   const names = [
     ...policies.map(({ name }) => name),
-    ...networkRules.map(({ id }) => id),
-    ...checks.map(({ id }) => id),
+    ...policies.flatMap(({ configSchema }) => Object.keys(configSchema?.properties.controls?.properties ?? {})),
     ...settings,
   ];
   expect(names.filter((name) => !readme.includes(`\`${name}\``))).toEqual([]);

@@ -1,6 +1,6 @@
 import { runInNewContext } from "node:vm";
 import type { Resource } from "../kubernetes/objects.ts";
-import { KubernetesPolicies } from "../policies.ts";
+import { packPolicies } from "../policies.ts";
 import { unknownText } from "./engine.ts";
 import { resource, type Json } from "./support.ts";
 
@@ -208,20 +208,17 @@ const { unknownCheckingProxy } = jest.requireActual<{ unknownCheckingProxy: (pro
 function violationsOf(configs: Json, stack: readonly Resource[]): number {
   const root = resource("pulumi:pulumi:Stack", {});
   const resources = [root, ...stack].map((each) => ({ ...each, props: unknownCheckingProxy(each.props) }));
-  const policies = new KubernetesPolicies().policies.filter(({ name }) => name in configs);
+  const policies = packPolicies().filter(({ name }) => name in configs);
   let found = 0;
   const report = () => void found++;
-  for (const policy of policies) {
-    const getConfig = () => configs[policy.name];
-    if ("validateStack" in policy) void policy.validateStack({ resources, getConfig } as never, report);
-    else
-      for (const validate of [policy.validateResource ?? []].flat())
-        for (const each of resources) void validate({ ...each, getConfig } as never, report);
-  }
+  const configured = policies.map((policy) => ({ policy, getConfig: <T>() => configs[policy.name] as T }));
+  for (const each of resources)
+    for (const { policy, getConfig } of configured) policy.validateResource?.({ ...each, getConfig }, report);
+  for (const { policy, getConfig } of configured) policy.validateStack?.({ resources, getConfig }, report);
   return found;
 }
 
-const names = new KubernetesPolicies().policies.map(({ name }) => name);
+const names = packPolicies().map(({ name }) => name);
 
 test("covers exactly the policies of the pack", () => {
   const withoutInput = ["read-only-root-filesystem", "probes", "user-namespace"];

@@ -26,7 +26,11 @@ export const allowedRegistries = (shared: SharedExemptions) =>
         const { repository } = parseImage(image);
         if (registries.some((allowed) => matches(allowed, repository) || matches(`${allowed}/*`, repository)))
           return undefined;
-        return `runs an image from ${repository}, which is not an allowed registry (${value.path}.image: ${image})`;
+        return {
+          values: [repository],
+          text: () =>
+            `runs an image from ${repository}, which is not an allowed registry (${value.path}.image: ${image})`,
+        };
       },
     },
     shared,

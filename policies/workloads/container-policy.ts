@@ -1,30 +1,37 @@
-import type { Policy, ResourceValidationPolicy } from "@pulumi/policy";
+import type { Policy } from "@pulumi/policy";
+import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
-import type { Exemption } from "../crossguard/exemption.ts";
-import type { Finding } from "../crossguard/finding.ts";
 import type { PolicyFacts, Reporter } from "../crossguard/report.ts";
 import { resourcePolicy } from "../crossguard/resource-policy.ts";
 import { schemaOf, type Settings } from "../crossguard/settings.ts";
+import { groupBy } from "../kubernetes/group-by.ts";
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import { createsPods } from "../kubernetes/pods.ts";
 import type { Value } from "../kubernetes/value.ts";
 import { visiblePod, type ContainerOf, type VisiblePod } from "./containers.ts";
 
+/** What is wrong with a container. */
+export interface Problem {
+  /** What exemptions can name one by one, for example each missing probe. */
+  readonly values?: readonly string[];
+  /** The text for some of the values, to follow the container's name. */
+  readonly text: (values: readonly string[]) => string;
+}
+
 export interface ContainerPolicy<T extends Settings> extends Omit<Policy, "configSchema"> {
   readonly ownSettings?: PolicyFacts["configSchema"]["properties"];
-  /** The kinds to check. @default all that create pods */
-  readonly applies?: (kind: string) => boolean;
+  /** The objects to check. @default all that create pods */
+  readonly applies?: (object: KubernetesObject) => boolean;
   readonly why: string;
   readonly fix: string | ((settings: T) => string);
-  /** What is wrong with a container, to follow its name in the message. */
-  readonly problem: (container: ContainerOf, settings: T, spec: Value) => string | undefined;
+  readonly problem: (container: ContainerOf, settings: T, spec: Value) => Problem | undefined;
 }
 
 /** A policy about containers: one violation for each object, which lists all containers that violate it. */
 export function containerPolicy<T extends Settings>(
   { ownSettings, applies = createsPods, why, fix, problem, ...policy }: ContainerPolicy<T>,
   shared: SharedExemptions,
-): ResourceValidationPolicy {
+): PackPolicy {
   return resourcePolicy<T>(
     {
       ...policy,
@@ -45,33 +52,22 @@ export function containerPolicy<T extends Settings>(
   );
 }
 
-interface Problem {
-  readonly container: ContainerOf;
-  readonly text: string;
-}
-
 /** Reports the violating containers of an object, and their unknown values. */
 export function reportContainers(
   object: KubernetesObject,
   pod: VisiblePod,
-  problem: (container: ContainerOf) => string | undefined,
+  problem: (container: ContainerOf) => Problem | undefined,
   { why, fix, reporter }: { readonly why: string; readonly fix: string; readonly reporter: Reporter },
 ): void {
-  const problems = pod.containers.flatMap((container) => {
+  const occurrences = pod.containers.flatMap((container) => {
     const found = problem(container);
-    return found === undefined ? [] : [{ container, text: `container "${container.name}" ${found}` }];
+    return found === undefined ? [] : (found.values ?? [undefined]).map((value) => ({ container, value, found }));
   });
-  const finding = (of: readonly Problem[]): Finding => {
-    return { message: `${title(object)}:`, details: of.map(({ text }) => text), why, fix };
-  };
-  const exempted = new Map<Exemption, Problem[]>();
-  const left: Problem[] = [];
-  for (const each of problems) {
-    const exemption = reporter.exemption(object, undefined, each.container);
-    if (exemption === undefined) left.push(each);
-    else exempted.set(exemption, [...(exempted.get(exemption) ?? []), each]);
-  }
-  if (left.length > 0) reporter.report(object, finding(left));
-  for (const [exemption, of] of exempted) reporter.reportExempted(object, finding(of), exemption);
+  reporter.reportEach(object, occurrences, (some) => {
+    const details = [...groupBy(some, ({ container }) => container)].map(([{ name }, own]) => {
+      return `container "${name}" ${own[0]?.found.text(own.flatMap(({ value }) => value ?? []))}`;
+    });
+    return { message: `${title(object)}:`, details, why, fix };
+  });
   reporter.reportUnknown(object, pod.notes);
 }

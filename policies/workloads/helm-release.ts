@@ -1,41 +1,66 @@
-import type { ReportViolation, ResourceValidationArgs, ResourceValidationPolicy } from "@pulumi/policy";
-import { onlyFor } from "../crossguard/exemptions.ts";
-import { type SharedExemptions } from "../crossguard/shared-exemptions.ts";
+import type { PackPolicy } from "../crossguard/policy.ts";
 import { Reporter, type PolicyFacts } from "../crossguard/report.ts";
 import { schemaOf } from "../crossguard/settings.ts";
-import { Notes, Value } from "../kubernetes/value.ts";
+import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
+import { deploysManifests, isConfiguration, mayCreatePods } from "../kubernetes/custom-kinds.ts";
+import { templatesIn } from "../kubernetes/custom-pods.ts";
+import { isRelease, objectsOf, title, type KubernetesObject } from "../kubernetes/objects.ts";
 
 const facts: PolicyFacts = {
   name: "helm-release",
   description: "Stacks deploy only objects that policies can inspect.",
-  configSchema: schemaOf(),
+  configSchema: schemaOf({}, { controls: ["unchecked-pods"] }),
 };
 
-/** Helm itself installs a Release: its objects are not resources of the stack, so no policy sees them. */
-export function helmRelease(shared: SharedExemptions): ResourceValidationPolicy {
+const why = "Its pods may be privileged or open to the whole cluster.";
+
+/** Names what Helm or a controller deploys: these objects are not resources of the stack, so no policy sees them. */
+export function helmRelease(shared: SharedExemptions): PackPolicy {
   return {
     ...facts,
     severity: "medium",
-    validateResource: onlyFor(
-      "kubernetes:helm.sh/v3:Release",
-      (args: ResourceValidationArgs, report: ReportViolation) => {
+    validateResource: (args, report) => {
+      for (const object of objectsOf(args, mayCreatePods)) {
         const reporter = new Reporter(facts, args.getConfig(), shared, report);
-        const props = Value.root(args.props, new Notes());
-        const chart = props.get("chart").textIfKnown();
-        const subject = {
-          kind: "Release",
-          namespace: props.get("namespace").textIfKnown(),
-          name: props.get("name").textIfKnown() ?? args.name,
-          urn: args.urn,
-        };
-        reporter.report(subject, {
-          message:
-            `Helm release ${args.name}${chart === undefined ? "" : ` of chart ${chart}`} was not checked: ` +
-            "Helm creates its objects, so the policies cannot see them.",
-          why: "Its pods may be privileged or open to the whole cluster.",
-          fix: "use kubernetes.helm.v4.Chart: its objects are resources of the stack",
-        });
-      },
-    ),
+        if (isRelease(object)) reportRelease(object, args.name, reporter);
+        else if (!object.partial) reportCustomResource(object, reporter);
+      }
+    },
   };
+}
+
+function reportRelease(release: KubernetesObject, resourceName: string, reporter: Reporter): void {
+  const chart = release.value.get("chart").textIfKnown();
+  reporter.report(release, {
+    message:
+      `Helm release ${resourceName}${chart === undefined ? "" : ` of chart ${chart}`} was not checked: ` +
+      "Helm creates its objects, so the policies cannot see them.",
+    values: chart === undefined ? [] : [chart],
+    why,
+    fix:
+      "use kubernetes.helm.v4.Chart, whose objects are resources of the stack. It skips the chart's hooks: " +
+      "if the chart needs them, for example for migrations or certificates, keep the release and exempt it",
+  });
+}
+
+function reportCustomResource(object: KubernetesObject, reporter: Reporter): void {
+  const unchecked = uncheckedPartOf(object);
+  if (unchecked === undefined) return;
+  reporter.report(object, {
+    control: "unchecked-pods",
+    level: "advisory",
+    message: `${title(object)} ${unchecked}.`,
+    why,
+    fix: "enforce Pod Security labels and default-deny in the namespace of its pods, then exempt it",
+  });
+}
+
+function uncheckedPartOf(object: KubernetesObject): string | undefined {
+  if (deploysManifests(object.group, object.kind))
+    return "was not checked: its controller creates the objects of a chart or repository, which the policies cannot see";
+  const templates = templatesIn(object);
+  if (templates.some(({ spec }) => spec.isPartial))
+    return "was checked only for the fields that it sets: its controller may add to its pod template";
+  if (templates.length > 0 || isConfiguration(object.group, object.kind)) return undefined;
+  return "was not checked: its controller may create pods that the policies cannot see";
 }

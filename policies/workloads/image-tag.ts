@@ -17,7 +17,7 @@ export const imageTag = (shared: SharedExemptions) =>
         const { tag, digest } = parseImage(image);
         if (digest !== undefined || (tag !== undefined && tag !== "latest")) return undefined;
         const what = tag === undefined ? "without a tag" : 'with the tag "latest"';
-        return `runs an image ${what} (${value.path}.image: ${image})`;
+        return { values: [image], text: () => `runs an image ${what} (${value.path}.image: ${image})` };
       },
     },
     shared,

@@ -1,4 +1,4 @@
-import type { ResourceValidationPolicy } from "@pulumi/policy";
+import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import type { Reporter } from "../crossguard/report.ts";
 import { resourcePolicy } from "../crossguard/resource-policy.ts";
@@ -18,7 +18,7 @@ export interface PlainSecretsSettings extends Settings {
 }
 
 /** More people can read pods and ConfigMaps than Secrets, and the API server can encrypt Secrets. */
-export function plainSecrets(shared: SharedExemptions): ResourceValidationPolicy {
+export function plainSecrets(shared: SharedExemptions): PackPolicy {
   return resourcePolicy<PlainSecretsSettings>(
     {
       name: "plain-secrets",
@@ -28,7 +28,7 @@ export function plainSecrets(shared: SharedExemptions): ResourceValidationPolicy
         names: { type: "array", items: { type: "string", minLength: 1 }, description: "More names of secrets" },
         harmlessNames: { type: "array", items: { type: "string", minLength: 1 }, description: "Harmless names" },
       }),
-      applies: (kind) => createsPods(kind) || kind === "ConfigMap",
+      applies: (object) => createsPods(object) || object.kind === "ConfigMap",
       validate: (object, reporter) => {
         if (object.kind === "ConfigMap") {
           for (const entry of entriesOf(object)) validate(object, entry, reporter);
@@ -75,6 +75,7 @@ function validate(
   const where = container === undefined ? title(object) : `${title(object)}: container "${container.name}"`;
   reporter.report(object, {
     message: `${where} has ${what} in plain text (${value.path}).`,
+    values: [name],
     why: "Everyone who can read pods or ConfigMaps can read it.",
     fix: "move it to a Secret, and use secretKeyRef or mount it as a file",
     ...(container && { container }),

@@ -1,4 +1,4 @@
-import type { StackValidationPolicy } from "@pulumi/policy";
+import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import type { Reporter } from "../crossguard/report.ts";
 import { schemaOf } from "../crossguard/settings.ts";
@@ -6,37 +6,40 @@ import { stackPolicy } from "../crossguard/stack-policy.ts";
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import { podTemplateOf } from "../kubernetes/pods.ts";
 import { readSelector, selects, type Selector } from "../network/selector.ts";
-
-const replicatedKinds = new Set(["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"]);
+import { checkDrains } from "./blocked-drain.ts";
+import { isReplicated, Replicas, type Minimum } from "./replicas.ts";
 
 /** Without a budget, draining nodes may evict all replicas at the same time. */
-export function podDisruptionBudget(shared: SharedExemptions): StackValidationPolicy {
+export function podDisruptionBudget(shared: SharedExemptions): PackPolicy {
   return stackPolicy(
     {
       name: "pod-disruption-budget",
       description: "Workloads with several replicas keep some of them while nodes are drained.",
       severity: "low",
-      configSchema: schemaOf(),
-      validate: (objects, reporter) => {
+      configSchema: schemaOf({}, { controls: ["autoscaled", "blocked-drain"] }),
+      validate: (objects, reporter, resources) => {
+        const replicas = new Replicas(resources);
         const budgets = objects.filter(({ kind }) => kind === "PodDisruptionBudget").map(readBudget);
         for (const object of objects) {
-          if (!replicatedKinds.has(object.kind) || object.partial) continue;
+          if (!isReplicated(object)) continue;
           const candidates = budgets.filter(({ namespace }) => {
             return namespace === undefined || object.namespace === undefined || namespace === object.namespace;
           });
-          validate(object, candidates, reporter);
+          validate(object, replicas.minimumOf(object), candidates, reporter);
         }
+        checkDrains(objects, replicas, reporter);
       },
     },
     shared,
   );
 }
 
-function validate(object: KubernetesObject, candidates: readonly Budget[], reporter: Reporter): void {
+function validate(object: KubernetesObject, minimum: Minimum, candidates: readonly Budget[], reporter: Reporter): void {
   const replicas = object.value.get("spec", "replicas");
   const count = replicas.integer() ?? 1;
   const labels = podTemplateOf(object)?.metadata.get("labels");
-  if (labels === undefined || (count < 2 && !replicas.isUnknown)) return;
+  const declaresOne = count < 2 && !replicas.isUnknown;
+  if (labels === undefined || (declaresOne && (minimum.count ?? 0) < 2)) return;
   const known = labels.strings();
   const isLabelUnknown = labels.hasUnknown;
   const fitting = candidates.filter(({ selector }) => selector !== undefined && selects(selector, known));
@@ -52,11 +55,13 @@ function validate(object: KubernetesObject, candidates: readonly Budget[], repor
   ];
   if (unknowns.length > 0) {
     const message = `${title(object)} may have several replicas without a PodDisruptionBudget. It depends on:`;
-    reporter.reportUndetermined(object, message, unknowns);
+    if (!declaresOne) reporter.reportUndetermined(object, message, unknowns);
     return;
   }
+  const several = declaresOne ? `at least ${minimum.count} replicas (${minimum.autoscaler})` : `${count} replicas`;
   reporter.report(object, {
-    message: `${title(object)} has ${count} replicas, but no PodDisruptionBudget of its namespace selects its pods.`,
+    ...(declaresOne && { control: "autoscaled", level: "advisory" }),
+    message: `${title(object)} has ${several}, but no PodDisruptionBudget of its namespace selects its pods.`,
     why: "Draining nodes may evict all replicas at the same time.",
     fix: "add a PodDisruptionBudget that selects them, for example with maxUnavailable: 1",
   });

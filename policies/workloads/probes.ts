@@ -5,6 +5,7 @@ import { containerPolicy } from "./container-policy.ts";
 import { isSidecar } from "./containers.ts";
 
 const kinds = ["readinessProbe", "livenessProbe", "startupProbe"] as const;
+const usual = ["readinessProbe", "livenessProbe"] as const;
 
 export interface ProbesSettings extends Settings {
   /** @default readinessProbe and livenessProbe */
@@ -25,15 +26,16 @@ export const probes = (shared: SharedExemptions) =>
           description: "Default: readinessProbe and livenessProbe",
         },
       },
-      applies: (kind) => createsPods(kind) && kind !== "Job" && kind !== "CronJob",
+      applies: (object) => createsPods(object) && !/Job(Set)?$/.test(object.kind),
       why: "Without probes a rollout replaces working pods with broken ones, and a hung server is not restarted.",
-      fix: "add probes with a timeout that query the server itself",
-      problem: (container, { required = ["readinessProbe", "livenessProbe"] }, spec) => {
+      fix: ({ required = usual }) => `add probes with a timeout that query the server itself: ${required.join(", ")}`,
+      problem: (container, { required = usual }, spec) => {
         const missing = required.filter((probe) => !container.value.get(probe).exists(true));
         if (missing.length === 0 || (container.list === "initContainers" && !isSidecar(container))) return undefined;
         const restarts = spec.get("restartPolicy");
         const runsToCompletion = (restarts.text(restarts.isUnknown ? "Never" : undefined) ?? "Always") !== "Always";
-        return runsToCompletion ? undefined : `has no ${missing.join(" and no ")} (${container.value.path})`;
+        if (runsToCompletion) return undefined;
+        return { values: missing, text: (some) => `has no ${some.join(" and no ")} (${container.value.path})` };
       },
     },
     shared,

@@ -14,7 +14,7 @@ export const readOnlyRootFilesystem = (shared: SharedExemptions) =>
       problem: ({ value }, _, spec) => {
         const field = value.get("securityContext", "readOnlyRootFilesystem");
         if (field.flag(true) === true || isWindows(spec)) return undefined;
-        return `can write to its root filesystem (${field.path}: ${field.shown})`;
+        return { text: () => `can write to its root filesystem (${field.path}: ${field.shown})` };
       },
     },
     shared,

@@ -1,12 +1,11 @@
-import type { StackValidationPolicy } from "@pulumi/policy";
+import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import type { Reporter } from "../crossguard/report.ts";
 import { schemaOf, type Settings } from "../crossguard/settings.ts";
 import { stackPolicy } from "../crossguard/stack-policy.ts";
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
-import { createsPods } from "../kubernetes/pods.ts";
 import type { Value } from "../kubernetes/value.ts";
-import { reportContainers } from "./container-policy.ts";
+import { reportContainers, type Problem } from "./container-policy.ts";
 import { visiblePod, type ContainerOf, type VisiblePod } from "./containers.ts";
 import { LimitRanges } from "./limit-ranges.ts";
 import { quantities, type Quantity } from "./quantities.ts";
@@ -17,7 +16,7 @@ export interface RequestsAndLimitsSettings extends Settings {
 }
 
 /** Without requests the scheduler overcommits nodes; without limits a container can starve its neighbours. */
-export function requestsAndLimits(shared: SharedExemptions): StackValidationPolicy {
+export function requestsAndLimits(shared: SharedExemptions): PackPolicy {
   return stackPolicy<RequestsAndLimitsSettings>(
     {
       name: "requests-and-limits",
@@ -30,7 +29,7 @@ export function requestsAndLimits(shared: SharedExemptions): StackValidationPoli
         const ranges = new LimitRanges(objects);
         for (const object of objects) {
           if (object.kind === "LimitRange") reporter.reportMalformed(object);
-          const pod = createsPods(object.kind) ? visiblePod(object) : undefined;
+          const pod = visiblePod(object);
           if (pod !== undefined) validate(object, pod, ranges, reporter);
         }
       },
@@ -47,11 +46,12 @@ function validate(
 ): void {
   const { required = quantities } = reporter.settings;
   const { certain, uncertain } = ranges.defaultsIn(object.namespace);
-  const problem = ({ value }: ContainerOf) => {
+  const problem = ({ value }: ContainerOf): Problem | undefined => {
     const missing = required.filter((quantity) => {
       return !certain.has(quantity) && !isQuantitySet([value, pod.spec], quantity);
     });
-    return missing.length === 0 ? undefined : `has no ${missing.join(", ")} (${value.path}.resources)`;
+    if (missing.length === 0) return undefined;
+    return { values: missing, text: (some) => `has no ${some.join(", ")} (${value.path}.resources)` };
   };
   if (uncertain.length > 0 && pod.containers.some((container) => problem(container) !== undefined)) {
     const message =

@@ -38,9 +38,17 @@ const ignoredSuffixes = new Set([
   "value",
 ]);
 
+/** The containers of a stack repeat the same few names. */
+const answers = new Map<string, boolean>();
+
 /** Whether a name indicates a secret: `DB_PASSWORD` and `clientSecret`, but not `PASSWORD_FILE` or `TOKEN_TTL`. */
 export function namesSecret(name: string): boolean {
-  const words = wordsOf(name);
+  const answer = answers.get(name) ?? indicateSecret(wordsOf(name));
+  answers.set(name, answer);
+  return answer;
+}
+
+function indicateSecret(words: string[]): boolean {
   while (words.length > 1 && ignoredSuffixes.has(words.at(-1) ?? "")) words.pop();
   const [before = "", last = ""] = [words.at(-2), words.at(-1)];
   if (words.some((word) => nonSecretWords.has(word))) return false;

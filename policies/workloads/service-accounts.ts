@@ -44,6 +44,12 @@ export class ServiceAccounts {
   }
 }
 
+/** The field of a pod that names its account: the deprecated one if the other is omitted. */
+export function accountOf(spec: Value): Value {
+  const account = spec.get("serviceAccountName");
+  return account.isUnknown || account.text() ? account : spec.get("serviceAccount");
+}
+
 function readAccount(object: KubernetesObject): readonly Account[] {
   const field = object.value.get("automountServiceAccountToken");
   if (object.partial && !field.isSet) return [];

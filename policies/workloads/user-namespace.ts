@@ -1,4 +1,4 @@
-import type { ResourceValidationPolicy } from "@pulumi/policy";
+import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import { resourcePolicy } from "../crossguard/resource-policy.ts";
 import { schemaOf, type Settings } from "../crossguard/settings.ts";
@@ -12,7 +12,7 @@ export interface UserNamespaceSettings extends Settings {
 }
 
 /** In its own user namespace, root in the container is an unprivileged user on the node. */
-export function userNamespace(shared: SharedExemptions): ResourceValidationPolicy {
+export function userNamespace(shared: SharedExemptions): PackPolicy {
   return resourcePolicy<UserNamespaceSettings>(
     {
       name: "user-namespace",

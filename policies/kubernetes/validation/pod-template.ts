@@ -1,4 +1,5 @@
-import { containersOf, type PodTemplate } from "../pods.ts";
+import type { PodTemplate } from "../objects.ts";
+import { containersOf } from "../pods.ts";
 import { Notes } from "../value.ts";
 import { portName, portNumber } from "./formats.ts";
 import { templateMetadata } from "./metadata.ts";

@@ -5,6 +5,7 @@ import { isAddress, isPods, type Rule } from "../objects.ts";
 import { openAllPorts } from "../ports.ts";
 import { appliedRules, type AppliedRule, type NetworkRule, type NetworkSettings } from "../rule.ts";
 import { selectsAll } from "../selector.ts";
+import { showRule } from "../show.ts";
 
 /** Blocks that cover at least this fraction of all addresses count as everyone. */
 const everyoneFraction = 0.5;
@@ -21,7 +22,11 @@ export const allowAll: NetworkRule = {
         const whom = isAllowed ? undefined : everyone(applied, settings);
         if (whom === undefined) continue;
         const what = direction === "ingress" ? "allows connections from" : "allows connections to";
-        yield { subject: policy.object, message: `${title(policy.object)} ${what} ${whom}.` };
+        yield {
+          subject: policy.object,
+          message: `${title(policy.object)} ${what} ${whom}.`,
+          values: [showRule(applied)],
+        };
       }
     }
   },
@@ -40,6 +45,7 @@ export const allPorts: NetworkRule = {
         yield {
           subject: policy.object,
           message: `${title(policy.object)} opens every port for ${direction} (${open}).`,
+          values: [showRule({ policy, direction, rule })],
         };
       }
     }

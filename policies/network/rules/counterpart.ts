@@ -1,6 +1,6 @@
 import { title } from "../../kubernetes/objects.ts";
 import { allowed } from "../allowed.ts";
-import type { Endpoint } from "../endpoints.ts";
+import { nameLabel, type Endpoint } from "../endpoints.ts";
 import { selectsWholeNamespaces, podsOf, type NetworkModel } from "../model.ts";
 import { isPods, type Direction, type NetworkPolicy, type Peer, type PodPeer, type Rule } from "../objects.ts";
 import { pitfallOf } from "../pitfalls.ts";
@@ -29,6 +29,7 @@ export const counterpart: NetworkRule = {
         if (!budget.isSpent) continue;
         elsewhere(
           `whether both ends allow the remaining connections: this takes more than ${maxComparisons} comparisons`,
+          undefined,
         );
         return;
       }
@@ -81,7 +82,7 @@ function* oneSided(search: Search, { policy, direction, rule }: AppliedRule): It
       for (const { far } of refused) {
         if (far.namespace.object !== undefined) continue;
         const need = `${opposite(direction)} policies for what ${title(policy.object)} allows (${peer.path})`;
-        elsewhere(`whether namespace ${far.namespace.name}, which is not in this stack, has ${need}`);
+        elsewhere(`whether namespace ${far.namespace.name}, which is not in this stack, has ${need}`, policy.namespace);
       }
     }
   }
@@ -110,10 +111,22 @@ function farEndsOf(model: NetworkModel, peer: PodPeer, policy: NetworkPolicy): F
   const hasOthers = namespaces.certain.some((namespace) => model.otherPodsOf(namespace).length > 0);
   const onePodSuffices = selectsWholeNamespaces(peer);
   const isIncomplete = possible.length > 0 || hasOthers;
+  // The pods that such a peer is meant for may be in any namespace outside the stack.
+  if (selectsAnyNamespace(peer) && (onePodSuffices || certain.length === 0))
+    return { certain: [], isIncomplete: true, onePodSuffices };
   if (certain.length + onNode.length > 0 || isIncomplete || peer.pods?.isIncomplete || peer.namespaces?.isIncomplete)
     return { certain, isIncomplete, onePodSuffices };
   const externalPods = namespaces.certain.map((namespace) => model.externalPods(namespace, podsOf(peer)));
   return { certain: externalPods, isIncomplete, onePodSuffices };
+}
+
+/** Whether a peer selects all namespaces, or all but some. */
+function selectsAnyNamespace({ namespaces }: PodPeer): boolean {
+  return (
+    namespaces?.requirements.every(
+      ({ key, operator }) => operator !== "In" && (operator !== "Exists" || key === nameLabel),
+    ) ?? false
+  );
 }
 
 /**
@@ -202,11 +215,13 @@ function describe(
     const [client, server] = direction === "egress" ? [near, far] : [far, near];
     return `${client.title} -> ${server.title}`;
   });
+  const details = [...new Set(lines)];
   return {
     subject: policy.object,
     message:
       `${title(policy.object)} allows connections${on} (${peer.path}), but no ${opposite(direction)} policy ` +
       "at the other end allows them:",
-    details: [...new Set(lines)],
+    details,
+    values: details.map((line) => line + on),
   };
 }

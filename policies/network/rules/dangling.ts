@@ -6,6 +6,7 @@ import { isPods, type NetworkPolicy, type PodPeer } from "../objects.ts";
 import { pitfallOf, namespacesWithPods } from "../pitfalls.ts";
 import { appliedRules, type NetworkFinding, type NetworkRule, type RuleContext } from "../rule.ts";
 import { selectsAll, showSelector } from "../selector.ts";
+import { showPeer } from "../show.ts";
 
 export const dangling: NetworkRule = {
   id: "dangling",
@@ -34,14 +35,14 @@ function* danglingPolicy(
   const shown = `spec.podSelector is ${showSelector(selector)}`;
   const what = `whether ${title(policy.object)} selects any pod: ${showSelector(selector)} matches none in this stack`;
   const others = model.otherPodsOf(namespace);
-  if (others.length > 0) elsewhere(`${what}; ${others.join(", ")} may create some`);
+  if (others.length > 0) elsewhere(`${what}; ${others.join(", ")} may create some`, policy.namespace);
   else if (onNode.length > 0) {
     const selects = `${title(policy.object)} (${shown}) selects`;
-    yield { subject: policy.object, ...onlyOnNode(selects, onNode, "remove the policy") };
-  } else if (namespace.workloads.length === 0 || namespace.object === undefined) elsewhere(what);
+    yield { subject: policy.object, values: [shown], ...onlyOnNode(selects, onNode, "remove the policy") };
+  } else if (namespace.workloads.length === 0 || namespace.object === undefined) elsewhere(what, policy.namespace);
   else {
     const message = `${title(policy.object)} selects no pod: ${shown}, but the pods there have other labels.`;
-    yield { subject: policy.object, message };
+    yield { subject: policy.object, message, values: [shown] };
   }
 }
 
@@ -62,14 +63,14 @@ function* danglingPeer(
   const selects = `${title(policy.object)} (${peer.path}) selects`;
   const what = `whether ${selects} any pod: ${showPeer(peer)} matches none in this stack`;
   const others = [...namespaces.certain, ...namespaces.possible].flatMap((namespace) => model.otherPodsOf(namespace));
-  if (others.length > 0) elsewhere(`${what}; ${[...new Set(others)].join(", ")} may create some`);
+  if (others.length > 0) elsewhere(`${what}; ${[...new Set(others)].join(", ")} may create some`, policy.namespace);
   else if (onNode.length > 0) {
     const fix = "allow the node addresses with an ipBlock instead";
-    yield { subject: policy.object, ...onlyOnNode(selects, onNode, fix) };
+    yield { subject: policy.object, values: [showPeer(peer)], ...onlyOnNode(selects, onNode, fix) };
   } else if (namespaces.certain.some(({ workloads, object }) => object !== undefined && workloads.length > 0)) {
     const message = `${selects} no pod: ${showPeer(peer)}, but the pods there have other labels.`;
-    yield { subject: policy.object, message };
-  } else elsewhere(what);
+    yield { subject: policy.object, message, values: [showPeer(peer)] };
+  } else elsewhere(what, policy.namespace);
 }
 
 function onlyOnNode(selects: string, onNode: readonly Workload[], fix: string): Omit<NetworkFinding, "subject"> {
@@ -78,10 +79,4 @@ function onlyOnNode(selects: string, onNode: readonly Workload[], fix: string): 
     message: `${selects} only pods on the node's network, which selectors do not match: ${names} sets hostNetwork.`,
     fix: `remove hostNetwork from the pods, or ${fix}`,
   };
-}
-
-function showPeer({ pods, namespaces }: PodPeer): string {
-  const which = pods === undefined ? "all pods" : showSelector(pods);
-  if (namespaces === undefined) return which;
-  return `${which} in ${selectsAll(namespaces) ? "all namespaces" : `namespaces ${showSelector(namespaces)}`}`;
 }

@@ -18,10 +18,13 @@ export const defaultDeny: NetworkRule = {
       if (missing.length === 0) continue;
       const denies = `denies ${missing.join(" and ")} by default`;
       if (namespace.object === undefined)
-        elsewhere(`whether a NetworkPolicy ${denies} in namespace ${namespace.name}, which is not in this stack`);
+        elsewhere(
+          `whether a NetworkPolicy ${denies} in namespace ${namespace.name}, which is not in this stack`,
+          namespace.name,
+        );
       else {
         const message = `Namespace ${namespace.name} has no NetworkPolicy that ${denies}.`;
-        yield { subject: namespace.object, message };
+        yield { subject: namespace.object, message, values: missing };
       }
     }
   },
@@ -39,8 +42,9 @@ export const isolation: NetworkRule = {
       if (open.length === 0) continue;
       const direction = open.join(" and ");
       const message = `${name} is open for ${direction}: no NetworkPolicy of its namespace selects its pods for this.`;
-      if (namespace.object === undefined) elsewhere(`whether a NetworkPolicy selects ${name} for ${direction}`);
-      else yield { subject, message };
+      if (namespace.object === undefined)
+        elsewhere(`whether a NetworkPolicy selects ${name} for ${direction}`, namespace.name);
+      else yield { subject, message, values: open };
     }
   },
 };

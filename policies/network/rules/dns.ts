@@ -1,34 +1,35 @@
 import { contains, parseCidr } from "../../kubernetes/cidr.ts";
 import { title } from "../../kubernetes/objects.ts";
 import { allowed, isolated } from "../allowed.ts";
-import { dnsServerOf, isDnsOnly, type DnsServer } from "../dns-server.ts";
+import { defaultDns, dnsServerOf, isDnsOnly, type DnsServer } from "../dns-server.ts";
 import type { Workload } from "../endpoints.ts";
 import type { NetworkModel } from "../model.ts";
 import { isAddress, isPods, type NetworkPolicy, type Peer, type Rule } from "../objects.ts";
 import { covers, opens, type ContainerPort } from "../ports.ts";
-import { appliedRules, type NetworkRule } from "../rule.ts";
+import { appliedRules, type NetworkRule, type NetworkSettings } from "../rule.ts";
 import { selectsAll } from "../selector.ts";
+import { showRule } from "../show.ts";
 import { allOf, anyOf } from "../verdict.ts";
 
 export const dns: NetworkRule = {
   id: "dns",
   why: "Pods connect by name. Without DNS over UDP, and over TCP for long answers, their connections fail.",
-  fix:
-    "allow egress on UDP and TCP 53 only to the pods k8s-app: kube-dns in namespace kube-system " +
-    "(if the cluster's DNS is elsewhere, use the setting dns)",
+  fix: fixFor({}),
   *find(model, { settings, elsewhere }) {
     const server = dnsServerOf(settings, model.namespaces);
+    const fix = fixFor(settings);
     for (const workload of model.workloads) {
       if (!needsDns(model, workload, server)) continue;
       const missing = server.ports.declared.filter((port) => mayQueryDns(model, workload, port, server) === "no");
       if (missing.length === 0 || !workload.dnsPolicy?.startsWith("ClusterFirst")) continue;
-      const what = missing.map(({ protocol, port }) => `${protocol} ${port}`).join(" and ");
+      const values = missing.map(({ protocol, port }) => `${protocol} ${port}`);
+      const what = values.join(" and ");
       const message =
         `NetworkPolicies allow ${workload.title} to connect to other hosts, but not to query DNS: ` +
         `none allows egress to ${server.title} on ${what}.`;
       if (workload.namespace.object === undefined)
-        elsewhere(`whether a NetworkPolicy allows ${workload.title} to query DNS on ${what}`);
-      else yield { subject: workload.subject, message };
+        elsewhere(`whether a NetworkPolicy allows ${workload.title} to query DNS on ${what}`, workload.namespace.name);
+      else yield { subject: workload.subject, message, fix, values };
     }
     for (const policy of model.policies) {
       for (const { direction, rule } of appliedRules(policy)) {
@@ -36,11 +37,18 @@ export const dns: NetworkRule = {
         const message =
           `${title(policy.object)} opens the DNS port to everyone (${rule.path}), ` +
           "also to other servers that listen on it.";
-        yield { subject: policy.object, message };
+        yield { subject: policy.object, message, fix, values: [showRule({ policy, direction, rule })] };
       }
     }
   },
 };
+
+function fixFor({ dns: configured }: NetworkSettings): string {
+  const { namespace, podLabels, port } = { ...defaultDns, ...configured };
+  const labels = Object.entries(podLabels).map(([key, value]) => ` ${key}: ${value}`);
+  const hint = configured === undefined ? " (if the cluster's DNS is elsewhere, use the setting dns)" : "";
+  return `allow egress on UDP and TCP ${port} only to the pods${labels.join(",")} in namespace ${namespace}${hint}`;
+}
 
 /** Whether policies certainly allow a workload connections beyond DNS while its egress is isolated. */
 function needsDns(model: NetworkModel, workload: Workload, server: DnsServer): boolean {

@@ -1,12 +1,12 @@
 import { title } from "../../kubernetes/objects.ts";
-import { allowed } from "../allowed.ts";
+import { allowed, includesAddresses } from "../allowed.ts";
+import { targetOf } from "../backends.ts";
 import type { Workload } from "../endpoints.ts";
 import type { NetworkModel } from "../model.ts";
-import { isAddress, isPods, type Rule } from "../objects.ts";
 import { opens, showPort, type ContainerPort } from "../ports.ts";
-import type { NetworkFinding, NetworkRule } from "../rule.ts";
+import type { NetworkFinding, NetworkRule, RuleContext } from "../rule.ts";
 import type { Service, ServicePort } from "../service.ts";
-import { allOf, anyOf, type Verdict } from "../verdict.ts";
+import { allOf, type Verdict } from "../verdict.ts";
 import type { Webhook } from "../webhooks.ts";
 
 export const exposedService: NetworkRule = {
@@ -23,10 +23,10 @@ export const exposedService: NetworkRule = {
         if (closed === undefined) continue;
         const exposed = `${title(service.object)} exposes ${closed} outside the cluster`;
         if (model.namespace(service.object.namespace).object === undefined)
-          elsewhere(`whether a NetworkPolicy allows external clients: ${exposed}`);
+          elsewhere(`whether a NetworkPolicy allows external clients: ${exposed}`, service.object.namespace);
         else {
           const message = `${exposed}, but no NetworkPolicy allows external clients (${port.path}).`;
-          yield { subject: service.object, message };
+          yield { subject: service.object, message, values: [`${port.protocol} ${port.port}`] };
         }
       }
     }
@@ -45,7 +45,7 @@ export const webhook: NetworkRule = {
 function* unreachable(
   model: NetworkModel,
   called: Webhook,
-  elsewhere: (what: string) => void,
+  elsewhere: RuleContext["elsewhere"],
 ): Iterable<NetworkFinding> {
   const { object, path, namespace: at, service: name, port: number } = called;
   if (at === undefined || name === undefined || number === undefined) return;
@@ -55,14 +55,16 @@ function* unreachable(
   if (namespace?.object === undefined || service === undefined) {
     elsewhere(
       `whether the API server can reach Service ${at}/${name}, which ${what} calls and which is not in this stack`,
+      at,
     );
     return;
   }
   const port = service.ports.find((each) => each.port === number && each.protocol === "TCP");
   if (service.isIncomplete || service.object.namespace === undefined) return;
+  const finding = { subject: object, namespace: at, values: [`${at}/${name}:${number}`] };
   if (port === undefined) {
     const message = `${what} calls port ${number} of ${title(service.object)}, which has no such port.`;
-    yield { subject: object, message, fix: "name a port of the Service" };
+    yield { ...finding, message, fix: "name a port of the Service" };
     return;
   }
   const closed = closedTo(model, service, port);
@@ -70,7 +72,7 @@ function* unreachable(
   const message =
     `${what} makes the API server call ${title(service.object)}, ` +
     `but no NetworkPolicy allows it to reach ${closed}.`;
-  yield { subject: object, message };
+  yield { ...finding, message };
 }
 
 /** The pods behind a port of a Service, if all of them are certainly closed to clients that are not pods. */
@@ -89,19 +91,6 @@ function closedTo(model: NetworkModel, { selector, object }: Service, port: Serv
   return [...new Set(shown)].join(", ");
 }
 
-/** The pod port that a Service port targets; undefined for a name that no container has. */
-function targetOf({ ports }: Workload, { target, protocol }: ServicePort): ContainerPort | undefined {
-  const own = ports.declared.find(
-    ({ name, port, protocol: over }) => over === protocol && (name === target || port === target),
-  );
-  return own ?? (typeof target === "number" ? { name: undefined, port: target, protocol } : undefined);
-}
-
 function isOpenToOutside(model: NetworkModel, workload: Workload, port: ContainerPort): Verdict {
-  return allowed(model, workload, "ingress", (rule) => allOf([opens(rule.ports, port), admitsExternalClients(rule)]));
-}
-
-function admitsExternalClients({ peers }: Rule): Verdict {
-  if (peers === undefined) return "yes";
-  return anyOf(peers.map((peer) => (isPods(peer) ? "no" : isAddress(peer) ? "yes" : "maybe")));
+  return allowed(model, workload, "ingress", (rule) => allOf([opens(rule.ports, port), includesAddresses(rule)]));
 }

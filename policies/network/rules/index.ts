@@ -1,5 +1,7 @@
 import type { NetworkRule } from "../rule.ts";
 import { allowAll, allPorts } from "./allow-all.ts";
+import { apiServer } from "./api-server.ts";
+import { ingressBackend, scrapeTarget } from "./closed-backends.ts";
 import { counterpart } from "./counterpart.ts";
 import { dangling } from "./dangling.ts";
 import { defaultDeny, isolation } from "./default-deny.ts";
@@ -8,6 +10,7 @@ import { exposedService, webhook } from "./from-outside.ts";
 import { hostNetwork } from "./host-network.ts";
 import { podPorts } from "./pod-ports.ts";
 import { selectorPitfall } from "./selector-pitfall.ts";
+import { serviceClient } from "./service-client.ts";
 
 export const networkRules: readonly NetworkRule[] = [
   defaultDeny,
@@ -22,4 +25,8 @@ export const networkRules: readonly NetworkRule[] = [
   hostNetwork,
   exposedService,
   webhook,
+  apiServer,
+  ingressBackend,
+  scrapeTarget,
+  serviceClient,
 ];

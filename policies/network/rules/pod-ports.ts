@@ -5,6 +5,7 @@ import { isPods } from "../objects.ts";
 import { listensOn, opens, showPort, type PodPorts, type PortRule } from "../ports.ts";
 import { appliedRules, type AppliedRule, type NetworkFinding, type NetworkRule, type RuleContext } from "../rule.ts";
 import { servicePortMistakes, explainServicePort } from "../services.ts";
+import { showRule } from "../show.ts";
 import { anyOf } from "../verdict.ts";
 
 export const podPorts: NetworkRule = {
@@ -31,13 +32,18 @@ function* checkPorts(
     if (listens === "no" || isServicePort(port, servers, rule.ports ?? [])) {
       const explanation = explainServicePort(port, servers);
       const message = `${what}, but none of these pods has that port: ${showServers(servers)}.${explanation}`;
-      yield { subject: policy.object, message };
+      yield {
+        subject: policy.object,
+        message,
+        values: [showRule({ policy, direction, rule: { ...rule, ports: [port] } })],
+      };
     } else if (listens === "yes" && !servers.some((server) => declares(server, port))) {
       const undeclared = servers.filter(({ ports }) => ports.withoutPorts.length > 0);
       const which = undeclared.map(({ title: name, ports }) => `${name} (${ports.withoutPorts.join(", ")})`);
       elsewhere(
         `whether ${showPort(port)}, which ${title(policy.object)} opens (${port.path}), is a port of ` +
           `${which.join(", ")}: containers without declared ports may listen on any port`,
+        policy.namespace,
       );
     }
   }

@@ -26,6 +26,7 @@ const onlyDefaultCapabilities: Rule = (pod) => {
     fields: containers.map(({ path, securityContext }) => ({
       path: `${path}.securityContext.capabilities.add`,
       value: forbidden(securityContext).map(show).join(", "),
+      values: forbidden(securityContext),
     })),
     containers,
   };

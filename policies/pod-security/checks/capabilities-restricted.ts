@@ -1,4 +1,4 @@
-import { distinct, exceptOnWindows, named, quoted, show, type Check, type Rule } from "../check.ts";
+import { distinct, exceptOnWindows, named, notSet, quoted, show, type Check, type Rule } from "../check.ts";
 import type { Container } from "../pod.ts";
 
 const dropAllAddAlmostNone: Rule = (pod) => {
@@ -20,11 +20,13 @@ const dropAllAddAlmostNone: Rule = (pod) => {
     fields: [
       ...keeping.map(({ path, securityContext: { droppedCapabilities } }) => ({
         path: `${path}.securityContext.capabilities.drop`,
-        value: droppedCapabilities.length === 0 ? "not set" : droppedCapabilities.map(show).join(", "),
+        value: droppedCapabilities.length === 0 ? notSet : droppedCapabilities.map(show).join(", "),
+        values: [notSet],
       })),
       ...adding.map((container) => ({
         path: `${container.path}.securityContext.capabilities.add`,
         value: forbidden(container).map(show).join(", "),
+        values: forbidden(container),
       })),
     ],
     containers: [...new Set([...keeping, ...adding])],

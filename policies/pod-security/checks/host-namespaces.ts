@@ -6,7 +6,7 @@ const noHostNamespaces: Rule = (pod) => {
   return {
     reason: "host namespaces",
     detail: shared.map((field) => `${field}=true`).join(", "),
-    fields: shared.map((field) => ({ path: `${pod.path}.${field}`, value: "true" })),
+    fields: shared.map((field) => ({ path: `${pod.path}.${field}`, value: "true", values: [field] })),
     containers: [],
   };
 };

@@ -6,7 +6,11 @@ const noHostPaths: Rule = (pod) => {
   return {
     reason: "hostPath volumes",
     detail: `${plural(volumes.length, "volume")} ${quoted(volumes.map(({ name }) => name))}`,
-    fields: volumes.map(({ path }) => ({ path: `${path}.hostPath`, value: "set" })),
+    fields: volumes.map(({ path, name, hostPath = `hostPath:${name}` }) => ({
+      path: `${path}.hostPath`,
+      value: "set",
+      values: [hostPath],
+    })),
     containers: [],
   };
 };

@@ -47,7 +47,11 @@ const onlyAllowedSources: Rule = (pod) => {
     detail:
       `${plural(volumes.length, "volume")} ${quoted(volumes.map(({ name }) => name))} ` +
       `${plural(volumes.length, "uses", "use")} ${plural(types.length, "restricted volume type")} ${quoted(types)}`,
-    fields: volumes.map((volume) => ({ path: `${volume.path}.${forbiddenSource(volume)}`, value: "set" })),
+    fields: volumes.map((volume) => ({
+      path: `${volume.path}.${forbiddenSource(volume)}`,
+      value: "set",
+      values: [volume.hostPath ?? `${forbiddenSource(volume)}:${volume.name}`],
+    })),
     containers: [],
   };
 };

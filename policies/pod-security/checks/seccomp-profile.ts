@@ -31,6 +31,7 @@ const onlyConfiningAnnotations: Rule = (pod) => {
     detail: `forbidden ${plural(shown.length, "annotation")} ${shown.join(", ")}`,
     fields: forbidden.map(({ key, value }) => annotationField(pod, key, value)),
     containers: [],
+    fix: "remove these annotations, or set them to runtime/default",
   };
 };
 

@@ -24,6 +24,7 @@ const onlyContainerTypes =
       detail: `${setters(podSets, containers)} set forbidden securityContext.seLinuxOptions: ${what.join("; ")}`,
       fields: fieldsAt(places, "seLinuxOptions", ({ context }) => JSON.stringify(context.seLinux)),
       containers,
+      fix: `remove seLinuxOptions.user and .role, and remove .type or set it to one of ${allowedTypes.slice(1).join(", ")}`,
     };
   };
 
@@ -31,6 +32,6 @@ export const seLinuxOptions: Check = {
   id: "seLinuxOptions",
   level: "baseline",
   why: "Another SELinux type, user or role can remove the confinement of the container.",
-  fix: `remove seLinuxOptions.user and .role, and remove .type or set it to one of ${types1_31.slice(1).join(", ")}`,
+  fix: "remove seLinuxOptions",
   versions: { "v1.0": onlyContainerTypes(types1_0), "v1.31": onlyContainerTypes(types1_31) },
 };

@@ -28,6 +28,7 @@ const onlySafe =
       detail: forbidden.map(({ name }) => name).join(", "),
       fields: forbidden.map(({ path, name }) => ({ path, value: show(name) })),
       containers: [],
+      fix: `remove every sysctl except ${safe.join(", ")}`,
     };
   };
 
@@ -35,7 +36,7 @@ export const sysctls: Check = {
   id: "sysctls",
   level: "baseline",
   why: "Most sysctls apply to the whole node: one pod's setting affects all other pods.",
-  fix: `remove every sysctl except ${safe1_37.join(", ")}`,
+  fix: "remove these sysctls",
   versions: {
     "v1.0": onlySafe(safe1_0),
     "v1.27": onlySafe(safe1_27),

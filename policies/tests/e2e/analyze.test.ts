@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
+import type { Resource } from "../../kubernetes/objects.ts";
 import type { KubernetesPoliciesArgs } from "../../policies.ts";
 import { containing, restrictedSpec, type Json } from "../support.ts";
 import { Pulumi } from "./pulumi.ts";
@@ -17,23 +18,7 @@ suite("pulumi policy analyze", () => {
   const analyze = (state: string, config?: KubernetesPoliciesArgs) =>
     pulumi.run(["policy", "analyze", "--file", state, ...pulumi.packOptions(config)]);
 
-  /** Writes the exported state of a stack with these resources. */
-  function exported(
-    ...resources: readonly { readonly type: string; readonly name: string; readonly inputs: unknown }[]
-  ): string {
-    const stack = { type: "pulumi:pulumi:Stack", name: "shop-dev", inputs: {} };
-    const states = [stack, ...resources].map(({ type, name, inputs }) => ({
-      urn: `urn:pulumi:dev::shop::${type}::${name}`,
-      type,
-      custom: type !== stack.type,
-      ...(type !== stack.type && { id: name, parent: `urn:pulumi:dev::shop::${stack.type}::${stack.name}` }),
-      inputs,
-      outputs: inputs,
-    }));
-    const manifest = { time: "2026-01-01T00:00:00Z", magic: "", version: "" };
-    return pulumi.write("state.json", JSON.stringify({ version: 3, deployment: { manifest, resources: states } }));
-  }
-
+  const exported = (resource: Omit<Resource, "urn">) => pulumi.exported([resource]);
   const violating = () => exported(pod({ ...restrictedSpec, hostNetwork: true }));
 
   test("violations are advisory by default", async () => {
@@ -95,7 +80,7 @@ suite("pulumi policy analyze", () => {
   });
 
   test("a stack without Kubernetes passes all policies as mandatory", async () => {
-    const bucket = { type: "aws:s3/bucket:Bucket", name: "data", inputs: { spec: { containers: [] } } };
+    const bucket = { type: "aws:s3/bucket:Bucket", name: "data", props: { spec: { containers: [] } } };
     expect(await analyze(exported(bucket), { all: "mandatory" })).toMatchObject({ code: 0 });
   });
 
@@ -122,10 +107,7 @@ suite("pulumi policy analyze", () => {
   });
 
   test("a secret spec that cannot be decrypted is unknown, not a violation", async () => {
-    const { code, output } = await analyze(
-      exported({ ...pod({}), inputs: { metadata: {}, spec: "[secret]" } }),
-      strict,
-    );
+    const { code, output } = await analyze(exported({ ...pod({}), props: { metadata: {}, spec: "[secret]" } }), strict);
     expect({ code, output }).toMatchObject({ code: 0, output: containing("was checked only in part") });
   });
 });
@@ -134,6 +116,6 @@ function pod(spec: Json, annotations: Json = {}) {
   return {
     type: "kubernetes:core/v1:Pod",
     name: "web",
-    inputs: { metadata: { name: "web", namespace: "shop", annotations }, spec },
+    props: { metadata: { name: "web", namespace: "shop", annotations }, spec },
   };
 }

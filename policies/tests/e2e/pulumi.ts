@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import type { Resource } from "../../kubernetes/objects.ts";
 import type { KubernetesPoliciesArgs } from "../../policies.ts";
 
 export interface Result {
@@ -22,6 +23,11 @@ export class Pulumi {
   }
 
   run(args: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Result> {
+    return this.runProgram("pulumi", [...args, "--color=never"], env);
+  }
+
+  /** Runs a program with Pulumi's variables. */
+  runProgram(program: string, args: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Result> {
     const settings = {
       ...process.env,
       PULUMI_STACK: undefined,
@@ -34,7 +40,7 @@ export class Pulumi {
     };
     const options = { cwd: this.directory, env: settings, maxBuffer: 2 ** 26 };
     return new Promise((resolve) => {
-      execFile("pulumi", [...args, "--color=never"], options, (error, stdout, stderr) => {
+      execFile(program, args, options, (error, stdout, stderr) => {
         resolve({ code: error === null ? 0 : Number(error.code ?? 1), output: `${stdout}\n${stderr}` });
       });
     });
@@ -52,6 +58,21 @@ export class Pulumi {
     const file = join(this.directory, name);
     writeFileSync(file, content);
     return file;
+  }
+
+  /** Writes the exported state of a stack with these resources. */
+  exported(resources: readonly Omit<Resource, "urn">[]): string {
+    const stack = { type: "pulumi:pulumi:Stack", name: "shop-dev", props: {} };
+    const states = [stack, ...resources].map(({ type, name, props: inputs }) => ({
+      urn: `urn:pulumi:dev::shop::${type}::${name}`,
+      type,
+      custom: type !== stack.type,
+      ...(type !== stack.type && { id: name, parent: `urn:pulumi:dev::shop::${stack.type}::${stack.name}` }),
+      inputs,
+      outputs: inputs,
+    }));
+    const manifest = { time: "2026-01-01T00:00:00Z", magic: "", version: "" };
+    return this.write("state.json", JSON.stringify({ version: 3, deployment: { manifest, resources: states } }));
   }
 
   /** Creates a project with one JavaScript file, and its stack `dev`. */

@@ -1,4 +1,4 @@
-import type { KubernetesObject } from "../kubernetes/objects.ts";
+import type { KubernetesObject } from "./objects.ts";
 
 /**
  * Kinds by group that allow or deny connections in addition to NetworkPolicies, and that this pack does not read. To

@@ -1,5 +1,7 @@
 import { isOtherEngine } from "./other-engines.ts";
 
+type KindsByGroup = Readonly<Record<string, readonly string[]>>;
+
 /** Built-in API groups. The pack reads all their kinds that create pods. */
 const builtInGroups: ReadonlySet<string> = new Set([
   "admissionregistration.k8s.io",
@@ -50,7 +52,7 @@ const groupsWithoutPods: ReadonlySet<string> = new Set([
 ]);
 
 /** Kinds without pods, in groups that also have kinds with pods. */
-const kindsWithoutPods: Readonly<Record<string, readonly string[]>> = {
+const kindsWithoutPods: KindsByGroup = {
   "autoscaling.k8s.io": ["VerticalPodAutoscaler"],
   "helm.sh": ["Chart"],
   "keda.sh": ["ScaledObject", "TriggerAuthentication", "ClusterTriggerAuthentication"],
@@ -77,5 +79,47 @@ const kindsWithoutPods: Readonly<Record<string, readonly string[]>> = {
 /** Whether objects of a kind may create pods that the pack does not read. */
 export function mayCreatePods(group: string, kind: string): boolean {
   if (builtInGroups.has(group) || groupsWithoutPods.has(group) || isOtherEngine(group, kind)) return false;
-  return !(Object.hasOwn(kindsWithoutPods, group) && (kindsWithoutPods[group] ?? []).includes(kind));
+  return !isListed(kindsWithoutPods, group, kind);
+}
+
+/** Kinds whose controllers create pods from the template as it is written. */
+const workloadKinds: KindsByGroup = {
+  "apps.kruise.io": ["AdvancedCronJob", "BroadcastJob", "CloneSet", "DaemonSet", "StatefulSet", "UnitedDeployment"],
+  "apps.openshift.io": ["DeploymentConfig"],
+  "argoproj.io": ["Experiment", "Rollout"],
+  "batch.volcano.sh": ["Job"],
+  "jobset.x-k8s.io": ["JobSet"],
+  "keda.sh": ["ScaledJob"],
+  "leaderworkerset.x-k8s.io": ["LeaderWorkerSet"],
+};
+
+export function copiesTemplate(group: string, kind: string): boolean {
+  return isListed(workloadKinds, group, kind);
+}
+
+const deployingKinds: KindsByGroup = {
+  "argoproj.io": ["Application", "ApplicationSet"],
+  "helm.cattle.io": ["HelmChart"],
+  "helm.crossplane.io": ["Release"],
+  "helm.toolkit.fluxcd.io": ["HelmRelease"],
+  "kustomize.toolkit.fluxcd.io": ["Kustomization"],
+};
+
+/** Whether a controller applies a chart or repository for objects of a kind. */
+export function deploysManifests(group: string, kind: string): boolean {
+  return isListed(deployingKinds, group, kind);
+}
+
+/** Whether the name of a kind or its group suggests settings rather than pods. */
+export function isConfiguration(group: string, kind: string): boolean {
+  return (
+    /^(source|image|notification)\.toolkit\.fluxcd\.io$|\.gatekeeper\.sh$|^barmancloud\.cnpg\.io$/.test(group) ||
+    /(Binding|Certificate|Class|Dashboard|Issuer|Monitor|Project|Rebalance|Role|Route|Rule|Secret|Topic|User)$/.test(
+      kind,
+    )
+  );
+}
+
+function isListed(kinds: KindsByGroup, group: string, kind: string): boolean {
+  return Object.hasOwn(kinds, group) && (kinds[group] ?? []).includes(kind);
 }

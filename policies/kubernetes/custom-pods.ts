@@ -1,0 +1,54 @@
+import { copiesTemplate, mayCreatePods } from "./custom-kinds.ts";
+import {
+  isChecked,
+  objectsOf,
+  type KindFilter,
+  type KubernetesObject,
+  type PodTemplate,
+  type Resource,
+} from "./objects.ts";
+import { Notes, type Value } from "./value.ts";
+
+const isRead: KindFilter = (group, kind) => isChecked(group, kind) || mayCreatePods(group, kind);
+
+/** The objects of a resource that policies check. A custom resource occurs once for each of its pod templates. */
+export function checkedObjectsOf(resource: Resource): readonly KubernetesObject[] {
+  const objects = objectsOf(resource, isRead);
+  if (objects.every(({ group, kind }) => isChecked(group, kind))) return objects;
+  return objects.flatMap((object) => {
+    if (isChecked(object.group, object.kind)) return [object];
+    return templatesIn(object).map(({ metadata, spec }) => {
+      const notes = new Notes();
+      return { ...object, notes, template: { metadata: metadata.withNotes(notes), spec: spec.withNotes(notes) } };
+    });
+  });
+}
+
+/**
+ * The pod templates of a custom resource, at any path. Most operators merge a template into pods of their own, so it is
+ * partial, like a patch, unless the kind is known to use it as it is.
+ */
+export function templatesIn({ group, kind, value }: KubernetesObject): readonly PodTemplate[] {
+  const root = value.withNotes(new Notes());
+  const start = copiesTemplate(group, kind) ? root : root.asPartial();
+  return ["spec", "template"].flatMap((key) => search(start.get(key), start, 0));
+}
+
+const maxDepth = 16;
+
+/** A chart gives its values any meaning. */
+const chartValues = ["values", "valuesObject"];
+
+function search(value: Value, holder: Value, depth: number): readonly PodTemplate[] {
+  if (depth > maxDepth) return [];
+  if (value.isList) return value.items().flatMap((item) => search(item, item, depth + 1));
+  if (!value.isMap) return [];
+  if (hasContainers(value)) return [{ metadata: holder.get("metadata"), spec: value }];
+  return value.entries().flatMap(([key, child]) => (chartValues.includes(key) ? [] : search(child, value, depth + 1)));
+}
+
+function hasContainers(spec: Value): boolean {
+  return [spec.get("containers"), spec.get("initContainers")].some(
+    (list) => list.isUnknown || (list.isList && list.items().every((item) => item.isMap || item.isUnknown)),
+  );
+}

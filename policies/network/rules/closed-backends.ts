@@ -1,0 +1,48 @@
+import { title, type KubernetesObject } from "../../kubernetes/objects.ts";
+import { allowed } from "../allowed.ts";
+import { showBackend, type Backend } from "../backends.ts";
+import type { NetworkModel } from "../model.ts";
+import { backendsOfMonitor, isMonitor } from "../monitors.ts";
+import { opens } from "../ports.ts";
+import { backendsOfRoute, isRoute } from "../routes.ts";
+import type { NetworkFinding, NetworkRule, RuleContext } from "../rule.ts";
+
+export const ingressBackend: NetworkRule = {
+  id: "ingress-backend",
+  why: "The ingress controller or gateway is a client like any other: without a rule for it, requests time out.",
+  fix: "allow ingress on that pod port from the pods or addresses of the ingress controller or gateway",
+  level: "advisory",
+  *find(model, context) {
+    for (const route of model.read(isRoute)) yield* closed(model, route, backendsOfRoute(model, route), context);
+  },
+};
+
+export const scrapeTarget: NetworkRule = {
+  id: "scrape-target",
+  why: "Prometheus cannot scrape these pods, so alerts on their metrics never fire.",
+  fix: "allow ingress on that pod port from the pods of Prometheus",
+  level: "advisory",
+  *find(model, context) {
+    for (const monitor of model.read(isMonitor))
+      yield* closed(model, monitor, backendsOfMonitor(model, monitor), context);
+  },
+};
+
+/** The stack does not show who the client is, so only a port that is closed to everyone is certainly wrong. */
+function* closed(
+  model: NetworkModel,
+  subject: KubernetesObject,
+  backends: readonly Backend[],
+  { elsewhere }: RuleContext,
+): Iterable<NetworkFinding> {
+  for (const [shown, { workload, port }] of new Map(backends.map((backend) => [showBackend(backend), backend]))) {
+    if (allowed(model, workload, "ingress", (rule) => opens(rule.ports, port)) !== "no") continue;
+    const { name: namespace, object } = workload.namespace;
+    if (object === undefined)
+      elsewhere(`whether a NetworkPolicy opens ${shown} for ${title(subject)}`, namespace, "advisory");
+    else {
+      const message = `${title(subject)} points to ${shown}, which admits nobody: no NetworkPolicy opens that port.`;
+      yield { subject, namespace, message, values: [shown] };
+    }
+  }
+}

@@ -1,0 +1,80 @@
+import { title } from "../../kubernetes/objects.ts";
+import { containersOf } from "../../kubernetes/pods.ts";
+import { allowed } from "../allowed.ts";
+import { backendsOf, showBackend, type Backend } from "../backends.ts";
+import type { Workload } from "../endpoints.ts";
+import type { NetworkModel } from "../model.ts";
+import { directions, type Direction } from "../objects.ts";
+import { opens } from "../ports.ts";
+import type { NetworkRule } from "../rule.ts";
+import type { Service } from "../service.ts";
+import { allOf, anyOf } from "../verdict.ts";
+
+export const serviceClient: NetworkRule = {
+  id: "service-client",
+  why: "If the pods connect to that address, the connection hangs.",
+  fix: "allow egress at the client and ingress at the server on that pod port, or remove the variable",
+  level: "advisory",
+  *find(model, { elsewhere }) {
+    for (const client of model.workloads) {
+      if (client.hostNetwork !== "no") continue;
+      const connections = new Map([...connectionsOf(model, client)].map((each) => [showBackend(each.server), each]));
+      for (const [shown, { variable, service, server }] of connections) {
+        // Servers are often told their own address, to advertise it.
+        if (server.workload.subject === client.subject) continue;
+        const denied = directions.filter((direction) => isDenied(model, client, server, direction));
+        if (denied.length === 0) continue;
+        if (
+          denied.every(
+            (direction) => (direction === "egress" ? client : server.workload).namespace.object === undefined,
+          )
+        )
+          elsewhere(`whether NetworkPolicies let ${client.title} reach ${shown}`, client.namespace.name, "advisory");
+        else {
+          const message =
+            `${client.title} has the address of ${title(service.object)} in ${variable}, but cannot reach ${shown}: ` +
+            `no NetworkPolicy allows the ${denied.join(" and the ")}.`;
+          yield { subject: client.subject, message, values: [shown] };
+        }
+      }
+    }
+  },
+};
+
+/** `[scheme://[user@]]service[.namespace[.svc[.domain]]][:port][/path]` */
+const address =
+  /^(?:([a-z+:]{1,30}):\/\/(?:[^@/]*@)?)?([a-z0-9-]+)(?:\.([a-z0-9-]+)(?:\.svc(?:\.[a-z0-9.-]*)?)?)?(?::(\d+))?(?:[/?]|$)/;
+const defaultPorts = new Map([
+  ["http", 80],
+  ["https", 443],
+]);
+
+interface Connection {
+  readonly variable: string;
+  readonly service: Service;
+  readonly server: Backend;
+}
+
+/** The connections that environment variables announce, by naming a Service of the stack and one of its ports. */
+function* connectionsOf(model: NetworkModel, { spec, namespace: own }: Workload): Iterable<Connection> {
+  for (const entry of containersOf(spec).flatMap(({ value }) => value.get("env").items())) {
+    const text = entry.get("value").text();
+    if (!text?.includes(":")) continue;
+    for (const part of text.split(",")) {
+      const [, scheme = "", name, namespace = own.name, number = defaultPorts.get(scheme)] = address.exec(part) ?? [];
+      const service = model.service(namespace, name);
+      const port = service?.ports.find((each) => each.port === Number(number));
+      if (service === undefined || port === undefined) continue;
+      const variable = entry.get("name").text() ?? entry.path;
+      for (const server of backendsOf(model, service, port)) yield { variable, service, server };
+    }
+  }
+}
+
+function isDenied(model: NetworkModel, client: Workload, server: Backend, direction: Direction): boolean {
+  const [near, far] = direction === "egress" ? [client, server.workload] : [server.workload, client];
+  const verdict = allowed(model, near, direction, ({ peers, ports }, policy) =>
+    allOf([opens(ports, server.port), anyOf(peers?.map((peer) => model.matchesPeer(peer, policy, far)) ?? ["yes"])]),
+  );
+  return verdict === "no";
+}

@@ -1,0 +1,33 @@
+# Expected: a finding that the namespace's label will reject the exempted pod.
+apiVersion: v1
+kind: Namespace
+metadata:
+  {
+    name: shop,
+    labels: { pod-security.kubernetes.io/enforce: restricted, pod-security.kubernetes.io/enforce-version: v1.34 },
+  }
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: deny, namespace: shop }
+spec: { podSelector: {}, policyTypes: [Ingress, Egress] }
+---
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: { name: agent, namespace: shop }
+spec:
+  selector: { matchLabels: { app: agent } }
+  template:
+    metadata: { labels: { app: agent } }
+    spec:
+      hostPID: true
+      securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
+      containers:
+        [
+          {
+            name: c,
+            image: "r.example/a:1",
+            ports: [{ containerPort: 8080 }],
+            securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } },
+          },
+        ]

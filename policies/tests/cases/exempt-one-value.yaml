@@ -1,0 +1,33 @@
+# Expected: an exemption can be limited to NET_ADMIN, so that SYS_ADMIN stays mandatory.
+apiVersion: v1
+kind: Namespace
+metadata:
+  {
+    name: shop,
+    labels: { pod-security.kubernetes.io/enforce: privileged, pod-security.kubernetes.io/enforce-version: v1.34 },
+  }
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: deny, namespace: shop }
+spec: { podSelector: {}, policyTypes: [Ingress, Egress] }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: vpn, namespace: shop }
+spec:
+  selector: { matchLabels: { app: vpn } }
+  template:
+    metadata: { labels: { app: vpn } }
+    spec:
+      securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
+      containers:
+        [
+          {
+            name: c,
+            image: "r.example/a:1",
+            ports: [{ containerPort: 8080 }],
+            securityContext:
+              { allowPrivilegeEscalation: false, capabilities: { drop: [ALL], add: [NET_ADMIN, SYS_ADMIN] } },
+          },
+        ]

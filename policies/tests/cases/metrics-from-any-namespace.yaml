@@ -1,0 +1,82 @@
+# Expected: no mandatory finding: the client of the metrics port may be in any namespace outside the stack.
+apiVersion: v1
+kind: Namespace
+metadata:
+  {
+    name: shop,
+    labels: { pod-security.kubernetes.io/enforce: restricted, pod-security.kubernetes.io/enforce-version: v1.34 },
+  }
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: deny, namespace: shop }
+spec: { podSelector: {}, policyTypes: [Ingress, Egress] }
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: dns, namespace: shop }
+spec:
+  {
+    podSelector: {},
+    policyTypes: [Egress],
+    egress:
+      [
+        {
+          to:
+            [
+              {
+                namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } },
+                podSelector: { matchLabels: { k8s-app: kube-dns } },
+              },
+            ],
+          ports: [{ port: 53, protocol: UDP }, { port: 53 }],
+        },
+      ],
+  }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web, namespace: shop }
+spec:
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata: { labels: { app: web } }
+    spec:
+      securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
+      containers:
+        [
+          {
+            name: c,
+            image: "r.example/a:1",
+            ports: [{ containerPort: 8080 }],
+            securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } },
+          },
+        ]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: api, namespace: shop }
+spec:
+  selector: { matchLabels: { app: api } }
+  template:
+    metadata: { labels: { app: api } }
+    spec:
+      securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
+      containers:
+        [
+          {
+            name: c,
+            image: "r.example/a:1",
+            ports: [{ containerPort: 8080 }],
+            securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } },
+          },
+        ]
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: metrics, namespace: shop }
+spec:
+  {
+    podSelector: { matchLabels: { app: api } },
+    ingress: [{ from: [{ namespaceSelector: {} }], ports: [{ port: 8080 }] }],
+  }

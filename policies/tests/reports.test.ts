@@ -1,0 +1,77 @@
+import Ajv from "ajv";
+import type { Analysis, ReportedFinding } from "../command/analyze.ts";
+import { markdownOf } from "../command/markdown.ts";
+import { sarifOf } from "../command/sarif.ts";
+import { plainTextOf } from "../command/text.ts";
+
+function finding(name: string, over: Partial<ReportedFinding> = {}): ReportedFinding {
+  const control = "privileged";
+  return {
+    type: "finding",
+    policy: "pod-security",
+    control,
+    namespace: "shop",
+    urn: `urn:${name}`,
+    message: `Pod ${name}`,
+    details: [],
+    remarks: [],
+    fix: "remove it",
+    entries: [{ kind: "Pod", name, control }],
+    isMandatory: true,
+    isAcceptable: true,
+    ...over,
+  };
+}
+
+const analysisOf = (...findings: ReportedFinding[]): Analysis => ({
+  findings,
+  accepted: 7,
+  exempted: 1,
+  repaired: [],
+  unused: [],
+  warnings: "",
+});
+const two = analysisOf(finding("a"), finding("b", { namespace: "legacy", isMandatory: false }));
+
+test("the text has each fix once, and totals by control and namespace", () => {
+  expect(plainTextOf(two)).toBe(`privileged
+  [mandatory] Pod a
+  [advisory] Pod b
+  Fix: remove it.
+
+control     mandatory   advisory
+privileged          1          1
+
+namespace  mandatory   advisory
+shop               1          0
+legacy             0          1
+
+1 mandatory finding, 1 advisory, 1 exempted, 7 accepted by the baseline.`);
+});
+
+test("names stay text in Markdown", () => {
+  const report = markdownOf(analysisOf(finding("a\n</details>", { namespace: "<b>|" })));
+  expect(report).toContain("| \\<b\\>\\| | 1 | 0 |");
+  expect(report).toContain("\n\n    [mandatory] Pod a\\u000a</details>\n\n");
+});
+
+test("the Markdown of a large stack fits into a comment", () => {
+  const report = markdownOf(analysisOf(...Array.from({ length: 5000 }, (_, index) => finding(`pod-${index}`))));
+  expect(report.length).toBeLessThan(65_536);
+  expect(report).toMatch(/\| privileged \| 5000 \| 0 \|.*and \d+ more lines/s);
+});
+
+test("SARIF is valid by its schema", () => {
+  const ajv = new Ajv({ schemaId: "auto", format: "full" }).addMetaSchema(
+    jest.requireActual("ajv/lib/refs/json-schema-draft-04.json"),
+  );
+  const validate = ajv.compile(jest.requireActual("@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json"));
+  const errorsOf = (log: string) => (validate(JSON.parse(log)) === true ? [] : validate.errors);
+  const log = sarifOf(two, "my stack/policies.json");
+  expect(errorsOf(log)).toEqual([]);
+  expect(errorsOf(sarifOf(analysisOf(), "state.json"))).toEqual([]);
+  expect(errorsOf(log.replace('"error"', '"mandatory"'))).not.toEqual([]);
+  expect(JSON.parse(log)).toMatchObject({
+    runs: [{ results: [{ ruleId: "pod-security/privileged", level: "error" }, { level: "warning" }] }],
+  });
+});

@@ -4,7 +4,6 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { type Environment, pulumiEnvironment } from "../../tools/launcher/pulumi/environment.ts";
 import { checkout } from "../../tools/launcher/versions.ts";
-import { packArguments } from "../../tools/plugins/nodejs/policy-pack.ts";
 import { succeed } from "../e2e/support/command.ts";
 import { inTurns, type Measurement, timesAsLong } from "./measure.ts";
 
@@ -16,7 +15,7 @@ export async function policyPack(environment: Environment): Promise<Measurement[
 }
 
 /**
- * Time from starting the pack's process, as the engine's language host does, to the port that it prints for the engine.
+ * Time from starting the pack's process, as the engine does, to the port that it prints for the engine.
  */
 async function boot(environment: Environment): Promise<Measurement> {
   const env = pulumiEnvironment(environment);
@@ -31,7 +30,7 @@ async function boot(environment: Environment): Promise<Measurement> {
     await ended;
     return elapsed;
   };
-  const start = () => untilFirstLine(...packArguments(pack, "127.0.0.1:1"));
+  const start = () => untilFirstLine(join(pack, "bin", "pack.js"));
   await start();
   const measured = await inTurns(rounds, {
     pack: start,
@@ -58,10 +57,10 @@ async function largeStack(): Promise<Measurement[]> {
     {
       name: "evaluation of 2,000 workloads and 2,000 policies",
       measured: `${wall.toFixed(2)} s`,
-      limit: "5 s",
-      ratio: wall / 5,
+      limit: "2 s",
+      ratio: wall / 2,
     },
-    { name: "its peak memory", measured: `${full.peak.toFixed(0)} MiB`, limit: "512 MiB", ratio: full.peak / 512 },
+    { name: "its peak memory", measured: `${full.peak.toFixed(0)} MiB`, limit: "256 MiB", ratio: full.peak / 256 },
     // Cost grows at most with objects times matching pairs, and both double.
     timesAsLong("evaluation of 4,000 and 4,000, vs. 2,000 and 2,000 (CPU time)", twice.cpu / 1000, 4, full.cpu / 1000),
   ];

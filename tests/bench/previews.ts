@@ -47,7 +47,7 @@ export async function previews(environment: Environment): Promise<Measurement[]>
       measured.bare,
     ),
     timesAsLong("up without changes, vs. preview", measured.up, 1.3, measured.preview),
-    timesAsLong("preview with the policy pack, vs. without", measured.withPolicies, 1.3, measured.preview),
+    timesAsLong("preview with the policy pack, vs. without", measured.withPolicies, 1.25, measured.preview),
     timesAsLong("preview with the drift check beside it, vs. alone", measured.withComparison, 1.1, measured.preview),
   ];
 }

@@ -44,10 +44,13 @@ test("the package has the types for the program of `pulumi new`", async () => {
 });
 
 describe("the policy pack, installed as its README says,", () => {
-  beforeAll(async () => {
-    const main = "unrestricted-pod.mjs";
+  function useProgram(main: string): void {
     copy(main);
     write("Pulumi.yaml", { name: "other", runtime: { name: "nodejs", options: { typescript: false } }, main });
+  }
+
+  beforeAll(async () => {
+    useProgram("unrestricted-pod.mjs");
     await user.createStack("dev");
   });
 
@@ -57,6 +60,35 @@ describe("the policy pack, installed as its README says,", () => {
     const { code, stdout } = await user.try(mandatory);
     expect(code).not.toBe(0);
     expect(stdout).toMatch(/\[mandatory\].*allowPrivilegeEscalation/s);
+  });
+
+  test("adopts an existing stack: red, baseline, green, and red for one new violation only", async () => {
+    expect(readdirSync(path.join(user.folder, "node_modules/bana-data-layer/dist/policies"))).toContain("README.md");
+    const [[exportState = "", report = "", baseline = ""], [preview = ""]] = splitAt(
+      readme("An existing stack"),
+      "pulumi preview",
+    );
+    useProgram("existing-stack.mjs");
+    write("policies.json", { all: "mandatory" });
+    await user.type("pulumi up --skip-preview", exportState);
+    try {
+      expect(await user.try(report)).toMatchObject({
+        code: 1,
+        stdout: expect.stringContaining("NET_ADMIN") as unknown,
+      });
+      await user.type(baseline);
+      const green = await user.type(preview);
+      expect(green).toMatch(/The baseline accepts \d+ findings/);
+      expect(green.match(/\[(advisory|mandatory)\]/g)).toEqual(["[advisory]"]);
+
+      const { code, stdout } = await user.try(`CAPABILITIES=NET_ADMIN,SYS_ADMIN ${preview}`);
+      expect(code).not.toBe(0);
+      expect(stdout.match(/Control: .*/g)).toEqual(["Control: capabilities_restricted"]);
+      expect(stdout).toContain('(container "vpn": SYS_ADMIN)');
+      expect(stdout).not.toContain("Repaired");
+    } finally {
+      await user.type("pulumi destroy --skip-preview");
+    }
   });
 
   test("also runs from an archive of its own", async () => {

@@ -16,6 +16,7 @@ async function build() {
   for (const folder of ["components", "tools"]) await copy(folder);
   for (const file of await readdir(root)) if (/^Pulumi\..*yaml$/.test(file)) await copy(file);
   for (const part of ["bin", "mandatory.json", "package.json", "PulumiPolicy.yaml"]) await copy(join("policies", part));
+  await cp(join(root, "policies", "README.md"), join(dist, "policies", "README.md"));
   await writeManifest();
   await writeWorkerProgram();
 }

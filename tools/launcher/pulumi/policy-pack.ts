@@ -8,7 +8,8 @@ const policies = path.join(checkout, "policies");
 /** Options of `pulumi preview` and `pulumi up` that make every policy mandatory: a violation stops them. */
 export const mandatoryPolicies: readonly string[] = [
   "--policy-pack",
-  policies,
+  // For a directory, Pulumi would load the TypeScript compiler first.
+  path.join(policies, "bin", "pack.js"),
   "--policy-pack-config",
   path.join(policies, "mandatory.json"),
 ];

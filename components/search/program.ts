@@ -19,7 +19,8 @@ export function bundle(folder: string): Buffer {
     platform: "node",
     target: "node22",
     format: "cjs",
-    minify: true,
+    // For stack traces, names and the comment before each file stay. A source map would not fit into the ConfigMap.
+    minifySyntax: true,
     keepNames: true,
     // The same code with its WebAssembly inside.
     alias: { "@platformatic/wasm-utils": "@platformatic/wasm-utils/bundled" },

@@ -1,5 +1,6 @@
 import type { NodePool } from "../settings/index.ts";
-import { linksOf, searchConnections, type SearchSettings } from "../settings/search.ts";
+import { columnsOf, linksOf } from "../settings/search-links.ts";
+import { searchConnections, type SearchSettings } from "../settings/search.ts";
 import { portName } from "../contract/endpoint.ts";
 import type { PostgresqlStore, SearchStore } from "../contract/stores.ts";
 import { configFiles, inMemory, secretFiles, type JobPodArgs, type PodArgs } from "../kubernetes/pod.ts";
@@ -24,6 +25,9 @@ const [program, config, credentials, sockets, scripts] = [
 /** Runs the program in a worker's pod. */
 export const workerCommand = ["node", `${program}/start.mjs`] as const;
 
+/** By default Node lets up to 192 MiB of young objects pile up, and the buffers that they hold, before it frees any. */
+export const nodeOptions = { NODE_OPTIONS: "--max-semi-space-size=4" };
+
 export const declarationsOf = ({ collections }: Pick<SearchSettings, "collections">): Declaration[] =>
   Object.entries(collections).map(([name, { documents, changes, ...schema }]) => ({
     name,
@@ -37,11 +41,11 @@ export function readable(declarations: readonly Declaration[]): Record<string, r
   const lookedUp = declarations.flatMap(({ links }) =>
     links.flatMap(({ via }) => (via ? [via, ...links.filter(({ table }) => table === via.table)] : [])),
   );
-  const columnsOf = (name: string) => [
-    ...new Set(lookedUp.flatMap(({ table, column }) => (table === name && column) || [])),
+  const columnsIn = (name: string) => [
+    ...new Set(lookedUp.flatMap(({ table, column }) => (table === name && column ? columnsOf(column) : []))),
   ];
   return Object.fromEntries([
-    ...lookedUp.map(({ table }) => [table, columnsOf(table)] as const),
+    ...lookedUp.map(({ table }) => [table, columnsIn(table)] as const),
     ...declarations.map(({ documents }) => [documents, null] as const),
   ]);
 }
@@ -97,7 +101,7 @@ export interface WorkerPodArgs {
 
 /** The pod of a worker. It is ready as soon as it runs: an update must not wait for views that a later migration creates. */
 export function workerPod({ settings, image, pool, kafkaSecret, typesense, checksums }: WorkerPodArgs): PodArgs {
-  const env = { CONFIG: `${config}/config.json`, CREDENTIALS: credentials, KEYS: `${sockets}/keys` };
+  const env = { CONFIG: `${config}/config.json`, CREDENTIALS: credentials, KEYS: `${sockets}/keys`, ...nodeOptions };
   const answers = { httpGet: { path: "/metrics", port: portName(searchWorkers, "metrics") }, timeoutSeconds: 10 };
   const listens = { exec: { command: ["test", "-S", env.KEYS] }, timeoutSeconds: 10 };
   const { secretName, key } = typesense.apiKey;

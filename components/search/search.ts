@@ -111,7 +111,13 @@ export class Search extends pulumi.ComponentResource {
       { namespace, role: "search_user", ...primary, database, passwordVersion },
       own,
     );
-    const files = readFiles(path.join(import.meta.dirname, "database"), ["init.sh", "search.sql", "describe.sql"]);
+    const files = readFiles(path.join(import.meta.dirname, "database"), [
+      "init.sh",
+      "search.sql",
+      "describe.sql",
+      "functions.sql",
+      "reading.sql",
+    ]);
     const scripts = configMap(job, { namespace }, files, own);
     const pod = initPod({
       postgresql,

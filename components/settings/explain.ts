@@ -115,8 +115,11 @@ export function explain(schema: z.core.$ZodType, input: unknown, error: z.ZodErr
     if (issue.code === "unrecognized_keys") {
       const owner = unwrap(schemaAt(schema, issue.path) ?? schema);
       const known = owner instanceof z.ZodObject ? Object.keys(owner.shape) : [];
+      const instead = new Map(Object.entries<string>({ ...(z.globalRegistry.get(owner)?.["instead"] as object) }));
       return issue.keys.map((key) => {
         const [path, similar] = [[...issue.path, key], nearest(key, known)];
+        const advice = instead.get(key);
+        if (advice) return `${settingAt(path)} is not a setting: ${advice}. Remove it with ${removeCommand(path)}`;
         const hint = similar ? ` (did you mean ${similar}?)` : `; known settings: ${known.join(", ")}`;
         const value = isSecret(schema, issue.path) ? "not shown" : shown(valueAt(input, path));
         return `${settingAt(path)}: unknown setting${hint}. Its value is ${value}. Remove it with ${removeCommand(path)}`;

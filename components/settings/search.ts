@@ -4,69 +4,67 @@ import { captures, type DebeziumSettings } from "./debezium.ts";
 import { count } from "./fields.ts";
 import { passwordVersion } from "./passwords.ts";
 import { resources } from "./resources.ts";
-
-/** As PostgreSQL stores it: `productId` is the column that SQL calls `"productId"`. */
-const name = "[A-Za-z_][A-Za-z0-9_]{0,62}";
-const table = `(?!pg_)${name}\\.${name}`;
-const linkForm = new RegExp(`^(?:(${name})|(?:(${name}) *= *)?(${table})\\.(${name}))$`);
+import { linksOf, parseLine, tableForm, type Link } from "./search-links.ts";
 
 const relation = z
   .string()
-  .regex(new RegExp(`^${table}$`), "is not SCHEMA.NAME, without quotes")
+  .regex(new RegExp(`^${tableForm}$`), "is not SCHEMA.NAME, without quotes")
   .meta({ placeholder: "SCHEMA.NAME" });
 
-/** How a changed row of a table leads to documents. */
-export interface Link {
-  readonly table: string;
-  /** The column of the changed row. @default the one that `via` refers to */
-  readonly column?: string;
-  /** Rows that have its value in this column count as changed too. @default its value is the id of a document */
-  readonly via?: { readonly table: string; readonly column: string };
-}
-
-/** The lines of `changes`, without those of a wrong form. */
-export const linksOf = (changes: Readonly<Record<string, string | readonly string[]>>): Link[] =>
-  Object.entries(changes).flatMap(([table, lines]) =>
-    [lines].flat().flatMap((line) => {
-      const [matched, id, own, other, referring] = linkForm.exec(line) ?? [];
-      const column = id ?? own;
-      const via = other && referring ? { table: other, column: referring } : undefined;
-      return matched ? [{ table, ...(column && { column }), ...(via && { via }) }] : [];
-    }),
-  );
-
 const lines = z.union([z.string(), z.array(z.string())]).superRefine((given, context) => {
-  if (given.length > 0 && [given].flat().every((line) => linkForm.test(line))) return;
-  const message = "is not COLUMN, SCHEMA.TABLE.COLUMN or COLUMN = SCHEMA.TABLE.COLUMN, or a list of these";
+  if (given.length > 0 && [given].flat().every(parseLine)) return;
+  const message =
+    "is not COLUMN, SCHEMA.TABLE.COLUMN or COLUMN = SCHEMA.TABLE.COLUMN, or a list of these. Keys of several columns are A || '-' || B and (A, B) = SCHEMA.TABLE.(C, D)";
   context.addIssue({ code: "custom", message, params: { suggestion: "COLUMN" } });
 });
 
 const types = ["string", "int32", "int64", "float", "bool", "geopoint", "object"] as const;
 
-const field = z.strictObject({
-  name: z.string().min(1),
-  type: z.enum([...types, ...types.map((type) => `${type}[]` as const), "string*", "auto"]),
-  optional: z.boolean().optional(),
-  facet: z.boolean().optional(),
-  index: z.boolean().optional(),
-  sort: z.boolean().optional(),
-  infix: z.boolean().optional(),
-  stem: z.boolean().optional(),
-  range_index: z.boolean().optional(),
-  locale: z.string().min(1).optional(),
-  num_dim: count(1, 65_536).optional(),
-});
+/** What to do in place of the keys of Typesense's manual that a declaration does not have. */
+const instead = {
+  collection: {
+    name: "the key under `collections` is the name that applications search",
+    enable_nested_fields: "a field of type object or object[], or a name such as address.city, turns nested fields on",
+    metadata: "keep such notes as comments in the stack's configuration",
+    synonym_sets: "give the sets to the alias's collection in Typesense, and rebuilds keep them",
+    curation_sets: "give the sets to the alias's collection in Typesense, and rebuilds keep them",
+  },
+  field: {
+    store: "every column is stored. Leave it out of the view, or out of the hits with `exclude_fields` in the search",
+    reference: "a rebuild would break Typesense's joins. Join the table in the view, with a line under `changes`",
+    async_reference: "join the table in the view, with a line under `changes`",
+    embed: "store the vectors in a column, and declare it as float[] with `num_dim`",
+  },
+};
+
+const field = z
+  .strictObject({
+    name: z.string().min(1),
+    type: z.enum([...types, ...types.map((type) => `${type}[]` as const), "string*", "auto"]),
+    optional: z.boolean().optional(),
+    facet: z.boolean().optional(),
+    index: z.boolean().optional(),
+    sort: z.boolean().optional(),
+    infix: z.boolean().optional(),
+    stem: z.boolean().optional(),
+    range_index: z.boolean().optional(),
+    locale: z.string().min(1).optional(),
+    num_dim: count(1, 65_536).optional(),
+  })
+  .meta({ instead: instead.field });
 
 const characters = z.array(z.string().regex(/^[!-~]$/, "is not one ASCII character"));
 
-const collection = z.strictObject({
-  documents: relation,
-  fields: z.array(field).min(1),
-  changes: z.record(relation, lines).default({}),
-  default_sorting_field: z.string().min(1).optional(),
-  token_separators: characters.optional(),
-  symbols_to_index: characters.optional(),
-});
+const collection = z
+  .strictObject({
+    documents: relation,
+    fields: z.array(field).min(1),
+    changes: z.record(relation, lines).default({}),
+    default_sorting_field: z.string().min(1).optional(),
+    token_separators: characters.optional(),
+    symbols_to_index: characters.optional(),
+  })
+  .meta({ instead: instead.collection });
 
 const alias = z
   .string()

@@ -1,4 +1,4 @@
--- What the catalog says of a collection's table or view: `Description` in ../worker/description.ts. It locks none of the
+-- What the catalog says of a collection's table or view: `Description` in ../worker/catalog/description.ts. It locks none of the
 -- application's tables, and so never stands in the way of a migration.
 
 create or replace function debezium.search_name(relation oid) returns text
@@ -6,12 +6,16 @@ create or replace function debezium.search_name(relation oid) returns text
   select n.nspname || '.' || c.relname from pg_class c join pg_namespace n on n.oid = c.relnamespace where c.oid = relation;
 $$;
 
+\ir functions.sql
+
 -- The columns of a table or view. `base` is the type without arrays and domains.
 create or replace function debezium.search_columns(relation oid, family oid[]) returns json
   language sql stable set search_path = pg_catalog, pg_temp as $$
   select coalesce(json_agg(json_build_object(
            'name', a.attname, 'type', format_type(a.atttypid, null), 'base', plain.base, 'isArray', plain.is_array,
-           'isGenerated', a.attgenerated <> '',
+           'number', a.attnum, 'isGenerated', a.attgenerated <> '',
+           'generation', (select adbin::text from pg_attrdef where a.attgenerated <> '' and adrelid = relation and adnum = a.attnum),
+           'isInKey', exists (select from pg_constraint where conrelid = relation and contype = 'p' and a.attnum = any (conkey)),
            'isKey', exists (select from pg_constraint where conrelid = relation and contype = 'p' and conkey = array[a.attnum]),
            'lackingOldValue', array(
              select c.oid::regclass::text
@@ -72,6 +76,7 @@ create or replace function debezium.search_describe(documents text, linked text[
     'relations', array(
       select json_build_object(
                'name', debezium.search_name(r.oid), 'kind', relkind, 'isRead', r.oid in (select oid from reads),
+               'oid', r.oid::text, 'query', (select tree from rules where ev_class = r.oid),
                'isLogged', relpersistence = 'p', 'isPartition', relispartition,
                'columns', debezium.search_columns(r.oid, array(select oid from families where root = r.oid)))
         from relations r order by debezium.search_name(r.oid)
@@ -85,11 +90,11 @@ create or replace function debezium.search_describe(documents text, linked text[
        where k.contype = 'f' and k.conrelid = any (array(select oid from relations)) and k.confrelid in (select oid from relations)
        order by k.conname, k.conrelid
     ),
-    'origin', (
-      select json_build_object('table', debezium.search_name(a.attrelid), 'column', a.attname)
-        from rules, regexp_match(tree, '.*:resname id :ressortgroupref \d+ :resorigtbl (\d+) :resorigcol (\d+)') origin, pg_attribute a
-       where ev_class in (select oid from named where name = documents) and (a.attrelid, a.attnum) = (origin[1]::oid, origin[2]::int2)
+    'operators', (
+      select json_object_agg(oid, oprname order by oid)
+        from (select oid, oprname from pg_operator where oprname in ('=', '||') union all select oid, proname from pg_proc where proname in ('min', 'max')) known
     ),
+    'routines', array(select debezium.search_routine(oid) from functions where pronamespace <> 'pg_catalog'::regnamespace order by proname, oid),
     'unstable', array(
       select proname || '()' from functions
        where pronamespace = 'pg_catalog'::regnamespace
@@ -110,5 +115,25 @@ create or replace function debezium.search_describe(documents text, linked text[
     'slot', (select mark from debezium.search_slot)
   );
 $$;
-revoke all on function debezium.search_name, debezium.search_columns, debezium.search_describe from public;
-grant execute on function debezium.search_name, debezium.search_columns, debezium.search_describe to :"reader";
+
+-- Changes with whatever a description is made from, and costs about as much as one.
+create or replace function debezium.search_revision() returns text
+  language sql stable set search_path = pg_catalog, pg_temp set jit = off as $$
+  with lasting as (select xmin, oid, relkind, relispartition from pg_class where relpersistence <> 't')
+  select concat_ws(' ', count(*), sum(hashtext(xmin::text)), left(pg_walfile_name(pg_current_wal_lsn()), 8), (select mark from debezium.search_slot))
+    from (
+      select xmin from lasting
+      union all select xmin from pg_attribute
+                 where attnum > 0 and attrelid = any (array(select oid from lasting where relkind in ('r', 'p', 'v') and not relispartition))
+      union all select xmin from pg_namespace
+      union all select xmin from pg_type where typtype in ('d', 'e')
+      union all select xmin from pg_attrdef
+      union all select xmin from pg_constraint
+      union all select xmin from pg_index
+      union all select xmin from pg_inherits
+      union all select xmin from pg_rewrite
+      union all select xmin from pg_proc
+    ) versions;
+$$;
+revoke all on function debezium.search_name, debezium.search_columns, debezium.search_describe, debezium.search_revision from public;
+grant execute on function debezium.search_name, debezium.search_columns, debezium.search_describe, debezium.search_revision to :"reader";

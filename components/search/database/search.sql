@@ -102,3 +102,4 @@ select distinct format('revoke all on %s from %I', c.oid::regclass, :'reader')
 select debezium.search_grant();
 \o
 \ir describe.sql
+\ir reading.sql

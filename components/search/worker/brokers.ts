@@ -51,7 +51,7 @@ export interface Brokers {
 }
 
 /** Of one answer, compressed: text that repeats itself grows a thousandfold. A larger batch comes alone. */
-const maxBytes = 32 * 1024;
+const maxBytes = 16 * 1024;
 const controlBatch = 0x20;
 const [readUncommitted, consumer, latest] = [0, -1, -1];
 /** Id and epoch. */

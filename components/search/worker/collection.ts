@@ -1,18 +1,19 @@
 /** An alias: decides when a copy is built, compared, switched to and given up. All of its writes happen one after the other. */
 import type { Declaration } from "./config.ts";
 import { Copies } from "./copies.ts";
-import { explain, Uncertain } from "./errors.ts";
+import { explain, tellTrace, Uncertain } from "./errors.ts";
 import { Follower, startingPoint, type Progress } from "./follower.ts";
 import { lackOfMemory, memoryPerRow } from "./memory.ts";
 import type { Parts } from "./parts.ts";
-import type { Inspection, Plan } from "./plan.ts";
+import type { Inspection, Plan } from "./catalog/plan.ts";
 import { reportOf, type Command, type Report } from "./report.ts";
+import type { Turns } from "./sharing.ts";
 import type { Copy } from "./state.ts";
 
 const minute = 60_000;
 const hour = 60 * minute;
-/** Between two looks at the catalog, and two writes of the state. */
-const lookEvery = 5000;
+/** The catalog is read and the state stored every five seconds of the clock, so that all collections share the requests. */
+const period = (time: number) => Math.floor(time / 5000);
 /** Pauses after builds that fail, before it counts: a topic that first rows create has no leader for a moment. */
 const retries = [1000, 2000, 4000, 8000];
 
@@ -20,13 +21,15 @@ export interface CollectionArgs {
   readonly declared: Declaration;
   /** In UTC. */
   readonly comparisonHour: number;
-  /** The aliases that are being loaded. One at a time: each is told the memory that the former has left. */
-  readonly loading: Set<string>;
+  /** Of builds: each is told the memory that the former has left. */
+  readonly loading: Turns;
+  readonly comparing: Turns;
 }
 
 /** The words of an error after which the worker can go on. */
-function reasonOf(error: unknown): string {
+function reasonOf(error: unknown, { tell }: Parts): string {
   if (error instanceof Uncertain) throw error;
+  tellTrace(error, tell);
   return explain(error);
 }
 
@@ -59,7 +62,7 @@ export class Collection {
 
   /** Does a little of everything that is to do. */
   async step(): Promise<Progress> {
-    if (Date.now() - this.#lookedAt >= lookEvery) await this.#look();
+    if (period(Date.now()) !== period(this.#lookedAt)) await this.#look();
     const { state } = this.#copies;
     const { plan } = this.#inspection;
     if (!plan) return "idle";
@@ -67,17 +70,11 @@ export class Collection {
     // Only an error of following stops the following.
     const progress = [
       await live?.step(),
-      await this.#advance(plan).catch((error: unknown) => this.#fail(plan, reasonOf(error))),
+      await this.#advance(plan).catch((error: unknown) => this.#fail(plan, reasonOf(error, this.#parts))),
     ];
-    if (!state.next?.load) this.#args.loading.delete(this.#args.declared.name);
-    if (live && live.copy === state.live && !live.copy.covered && this.#isComparisonDue()) {
-      await live.compare().catch((error: unknown) => {
-        this.#postponed = { reason: reasonOf(error), until: Date.now() + 5 * minute };
-        live.distrust();
-      });
-      return "busy";
-    }
-    return progress.find((each) => each === "busy") ?? progress.find((each) => each === "waiting") ?? "idle";
+    if (!state.next?.load) this.#args.loading.delete(this.#parts.source);
+    progress.push(await this.#compare(live));
+    return (["busy", "waiting", "queued"] as const).find((each) => progress.includes(each)) ?? "idle";
   }
 
   /** Begins what a person asks for. Resolves with the reason if it cannot. */
@@ -94,7 +91,7 @@ export class Collection {
     } else if (command === "compare") {
       if (!live) return "it has not been built yet";
       this.#postponed = undefined;
-      this.#follower(plan, live).distrust();
+      this.#follower(plan, live).verify();
     } else {
       if (!former) return "there is no former collection: it is kept for an hour, and until the next build";
       // Its events may be gone, or call for a rebuild: a comparison makes up for them.
@@ -114,9 +111,11 @@ export class Collection {
       counts,
       reasonToBuild: this.#reasonToBuild(),
       isComparing: this.#isComparisonDue(),
+      waitsFor: this.#parts.source.waitsFor,
       isRejected: state.rejected !== undefined,
       problems: [
         ...this.#inspection.problems,
+        ...(this.#inspection.gaps ?? []),
         ...(this.#blocked ? [`it is not built: ${this.#blocked.reason}`] : []),
         ...(this.#postponed ? [`it is not compared: ${this.#postponed.reason}`] : []),
         ...(counts.has(name)
@@ -128,7 +127,7 @@ export class Collection {
 
   close(): void {
     for (const follower of this.#followers.splice(0)) follower.close();
-    this.#args.loading.delete(this.#args.declared.name);
+    for (const turns of [this.#args.loading, this.#args.comparing]) turns.delete(this.#parts.source);
   }
 
   /** Reads the catalog again, and stores the state. */
@@ -149,7 +148,7 @@ export class Collection {
     if (this.#blocked?.shape !== plan?.shape || Date.now() > (this.#blocked?.until ?? 0)) this.#blocked = undefined;
     if (Date.now() > (this.#postponed?.until ?? 0)) this.#postponed = undefined;
     if (plan && state.next?.load) {
-      this.#args.loading.add(this.#args.declared.name);
+      this.#args.loading.add(this.#parts.source);
       this.#block(plan, await lackOfMemory(this.#parts, 0), hour);
     }
     await this.#reconcile();
@@ -190,11 +189,23 @@ export class Collection {
     return live.outdated !== undefined || live.storage !== plan.storage || live.comparedAt < lastNight;
   }
 
+  async #compare(live: Follower | undefined): Promise<Progress> {
+    if (!live || live.copy !== this.#copies.state.live || live.copy.covered || !this.#isComparisonDue()) {
+      this.#args.comparing.delete(this.#parts.source);
+      return "idle";
+    }
+    if (!this.#args.comparing.take(this.#parts.source)) return "queued";
+    await live.compare().catch((error: unknown) => {
+      this.#postponed = { reason: reasonOf(error, this.#parts), until: Date.now() + 5 * minute };
+      live.distrust();
+    });
+    return "busy";
+  }
+
   async #build(plan: Plan, reason: string): Promise<void> {
-    const { declared, loading } = this.#args;
+    const { declared } = this.#args;
     const { source, index, tell } = this.#parts;
     const { state, counts } = this.#copies;
-    loading.add(declared.name);
     const rows = await source.count(plan.documents);
     const perRow = await memoryPerRow(this.#parts, declared);
     // The former collection makes room, and stays if that is not enough.
@@ -217,8 +228,10 @@ export class Collection {
   async #advance(plan: Plan): Promise<Progress> {
     const { index } = this.#parts;
     const reason = this.#reasonToBuild();
-    const mayBegin = this.#args.loading.size === 0 && Date.now() >= this.#retryAt;
-    if (reason !== undefined && mayBegin) await this.#build(plan, reason);
+    if (reason !== undefined && Date.now() >= this.#retryAt) {
+      if (!this.#args.loading.take(this.#parts.source)) return "queued";
+      await this.#build(plan, reason);
+    }
     const { live, next } = this.#copies.state;
     if (!next) return "idle";
     const { load } = next;

@@ -10,9 +10,10 @@ type Print = (line: string) => void;
 const patience = 60;
 
 function printStatus(posted: Posted, print: Print): boolean {
-  const { line, problems, isWell } = statusOf(posted, Date.now());
+  const { line, problems, note, isWell } = statusOf(posted, Date.now());
   print(`${(isWell ? "ready" : "failing").padEnd(10)} ${line}`);
   for (const problem of problems) print(`  ${problem}`);
+  if (note) print(`  ${note}`);
   return isWell;
 }
 

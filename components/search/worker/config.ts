@@ -1,4 +1,7 @@
-import type { CollectionSettings, Link } from "../../settings/search.ts";
+import type { Link } from "../../settings/search-links.ts";
+import type { CollectionSettings } from "../../settings/search.ts";
+
+export type Field = CollectionSettings["fields"][number];
 
 /** A collection as the settings declare it. */
 export interface Declaration {

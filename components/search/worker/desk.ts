@@ -2,7 +2,7 @@
 import pg from "pg";
 import type { Config, Login } from "./config.ts";
 import type { Command, Posted, Report } from "./report.ts";
-import { connection } from "./source.ts";
+import { connection } from "./primary.ts";
 
 export interface Request {
   readonly id: string;
@@ -51,6 +51,15 @@ export class Desk {
   async tryLock(): Promise<boolean> {
     const text = `select not pg_is_in_recovery() and pg_try_advisory_lock(${lock}) as locked`;
     return (await this.#client.query<{ locked: boolean }>(text)).rows[0]?.locked === true;
+  }
+
+  /** Cancels the workers' reads for which another session waits: the application's queries would queue behind that one. */
+  async giveWay(): Promise<void> {
+    await this.#client.query(
+      `select pg_cancel_backend(pid) from pg_stat_activity
+        where usename = current_user and state = 'active' and pid <> pg_backend_pid()
+          and pid = any (array(select unnest(pg_blocking_pids(pid)) from pg_locks where locktype = 'relation' and not granted))`,
+    );
   }
 
   /** The reports of all declared collections. */

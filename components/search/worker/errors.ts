@@ -6,6 +6,17 @@ export function explain(error: unknown): string {
   return (error.message.includes(cause) ? error.message : `${error.message} ${cause}`).replace(/\s+/g, " ").trim();
 }
 
+/** From ../start.mjs. */
+declare const withSources: ((stack: string) => string) | undefined;
+
+/** Logs where a fault of the program itself has happened. The failures of stores need no trace. */
+export function tellTrace(error: unknown, tell: (line: string) => void): void {
+  if (![TypeError, RangeError, ReferenceError, SyntaxError].some((kind) => error instanceof kind)) return;
+  const { stack = "" } = error as Error;
+  for (const frame of (typeof withSources === "function" ? withSources(stack) : stack).match(/^ +at .*/gm) ?? [])
+    tell(frame);
+}
+
 /** Nobody knows what Typesense has, or whether a write is still on its way: the worker must stop, and the next one begins with a new key. */
 export class Uncertain extends Error {}
 

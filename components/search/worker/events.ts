@@ -1,5 +1,6 @@
 /** Takes from Debezium's events the table, the transaction and the keys. */
-import type { ColumnName } from "./description.ts";
+import { columnsOf, isTuple, partsOf, type Key } from "../../settings/search-links.ts";
+import type { ColumnName } from "./catalog/description.ts";
 import type { Change } from "./parts.ts";
 
 type Row = Readonly<Record<string, unknown>> | null;
@@ -24,8 +25,14 @@ function parsed(json: string, reviver?: typeof exactly): Event | null {
   }
 }
 
-const valuesIn = (event: Event | null, watched: readonly ColumnName[]) =>
-  watched.flatMap(({ column }) => [event?.before, event?.after].map((row) => ({ column, value: row?.[column] })));
+const isRounded = (value: unknown) => typeof value === "number" && !Number.isSafeInteger(value);
+
+/** None if a column is null, or not in the event. */
+function valuesOf(key: Key, row: Row | undefined): string[] {
+  const parts = partsOf(key).map((part) => ("text" in part ? part.text : row?.[part.column]));
+  if (!parts.every((part) => typeof part === "string" || typeof part === "number")) return [];
+  return [isTuple(key) ? JSON.stringify(parts.map(String)) : parts.join("")];
+}
 
 /**
  * Undefined for what is no event: a tombstone, or a message of somebody else.
@@ -34,17 +41,17 @@ const valuesIn = (event: Event | null, watched: readonly ColumnName[]) =>
 export function changeOf(json: string, table: string, watched: readonly ColumnName[]): Change | undefined {
   const event = parsed(json);
   if (!event?.source || event.op === undefined) return undefined;
-  const rounded = valuesIn(event, watched);
-  const isExact = rounded.every(({ value }) => typeof value !== "number" || Number.isSafeInteger(value));
-  const values = isExact ? rounded : valuesIn(parsed(json, exactly), watched);
+  const names = watched.flatMap(({ column }) => columnsOf(column));
+  const isExact = !names.some((name) => isRounded(event.before?.[name]) || isRounded(event.after?.[name]));
+  const { before, after } = (isExact ? event : parsed(json, exactly)) ?? {};
   return {
     table,
     at: event.source.ts_ms,
     // That of a snapshot is Debezium's own, which runs until the last table is read.
     transaction: event.op === "r" ? undefined : (event.source.txId ?? undefined),
     isTruncate: event.op === "t",
-    values: values.flatMap(({ column, value }) =>
-      typeof value === "string" || typeof value === "number" ? [{ column, value: String(value) }] : [],
+    values: watched.flatMap(({ column }) =>
+      [before, after].flatMap((row) => valuesOf(column, row)).map((value) => ({ column, value })),
     ),
   };
 }

@@ -1,19 +1,20 @@
 /** Keeps one copy equal to the view, in short steps: events only say which ids to read again. */
 import { compare } from "./comparison.ts";
 import { Lookups } from "./lookups.ts";
-import type { Batch, Change, Parts, Reader } from "./parts.ts";
-import type { Plan } from "./plan.ts";
+import type { Batch, Change, Page, Parts, Reader } from "./parts.ts";
+import type { Plan } from "./catalog/plan.ts";
+import { Repairs } from "./repairs.ts";
 import { isPending, isVisible } from "./snapshot.ts";
 import type { Copy } from "./state.ts";
-import { Writer, type Page } from "./writer.ts";
+import { Writer } from "./writer.ts";
 
 /** With more, events wait in Kafka: lookups are part of the stored state. */
 const maxLookups = 2000;
 /** How long the delay of the last change counts as the present one. */
 const lagLasts = 10_000;
 
-/** `waiting`: for a transaction to become visible, which nobody announces. */
-export type Progress = "busy" | "waiting" | "idle";
+/** `waiting`: for a transaction to become visible, which nobody announces. `queued`: for its turn to be built or compared. */
+export type Progress = "busy" | "waiting" | "queued" | "idle";
 
 /** Where a copy starts to follow. Whatever is read after this has the changes before the positions. */
 export async function startingPoint({ log, source }: Parts, { ways }: Plan) {
@@ -34,7 +35,9 @@ export class Follower {
   /** Events whose transactions are not all visible yet. */
   #held: Batch | undefined;
   #nextPage: Promise<Page | undefined> | undefined;
-  #comparison: AsyncGenerator<void, number> | undefined;
+  #comparison: { readonly pages: ReturnType<typeof compare>; readonly repairs: Repairs } | undefined;
+  /** Of a comparison that should have found nothing, until their events have had time to arrive. */
+  #unexpected: Repairs | undefined;
   #changedAt = 0;
 
   constructor(parts: Parts, plan: Plan, copy: Copy) {
@@ -57,27 +60,48 @@ export class Follower {
     const { copy } = this;
     if (copy.outdated !== undefined) this.distrust();
     if (!this.#comparison) {
-      this.#comparison = compare(copy.name, this.#parts.index, this.#writer);
+      const pages = compare({
+        collection: copy.name,
+        fields: this.#plan.fields,
+        index: this.#parts.index,
+        writer: this.#writer,
+      });
+      this.#comparison = { pages, repairs: new Repairs() };
+      this.#unexpected = copy.storage === this.#plan.storage ? this.#comparison.repairs : undefined;
       // It makes up for lost events, and tries each refused row again.
       Object.assign(copy, { outdated: undefined, refused: [], hasMoreRefused: false, storage: undefined });
     }
-    const { done, value } = await this.#comparison.next();
-    if (!done) return;
+    const { pages, repairs } = this.#comparison;
+    const { done, value } = await pages.next();
+    if (!done) return repairs.add(value);
     this.#comparison = undefined;
     Object.assign(copy, { storage: this.#plan.storage, comparedAt: Date.now() });
-    this.#parts.tell(`${copy.name} was compared with ${this.#plan.documents}: ${value} documents were repaired`);
+    this.#parts.tell(
+      `${copy.name} was compared with ${this.#plan.documents}: ${repairs.count} documents were repaired`,
+    );
   }
 
-  /** Makes a comparison due. One that runs may have passed the rows in question. */
+  /** Makes a comparison due that may well find differences. */
   distrust(): void {
     this.copy.storage = undefined;
-    this.#comparison?.return(0).catch(() => undefined);
-    this.#comparison = undefined;
+    this.#endComparison();
+  }
+
+  /** Makes a comparison due like the nightly one. */
+  verify(): void {
+    this.copy.comparedAt = 0;
+    this.#endComparison();
   }
 
   close(): void {
     this.#reader?.close();
-    this.#comparison?.return(0).catch(() => undefined);
+    this.#endComparison();
+  }
+
+  /** One that runs may have passed the rows in question. */
+  #endComparison(): void {
+    this.#comparison?.pages.return().catch(() => undefined);
+    this.#comparison = this.#unexpected = undefined;
   }
 
   async #load(load: NonNullable<Copy["load"]>): Promise<void> {
@@ -90,7 +114,7 @@ export class Follower {
     this.#nextPage = this.#writer.pageAfter(page.ids.at(-1));
     // The next step throws its error.
     this.#nextPage.catch(() => undefined);
-    load.refused += await this.#writer.write(page);
+    load.refused += (await this.#writer.write(page)).length;
     load.read += page.ids.length;
     load.after = page.ids.at(-1);
   }
@@ -113,6 +137,7 @@ export class Follower {
       if (batch.isAtEnd) copy.covered = undefined;
       if (batch.isLost) await this.#skipLostEvents();
     }
+    this.#noteMissed([...ids, ...found], batch);
     if (copy.lookups.length > 0) return "busy";
     return this.#held ? "waiting" : "idle";
   }
@@ -137,6 +162,16 @@ export class Follower {
     this.#reader = undefined;
     this.copy.outdated ??= "Kafka no longer has events that it needs";
     this.copy.positions = await this.#parts.log.recent(this.#plan.ways);
+  }
+
+  /** @param followed the ids that this step's events have led to */
+  #noteMissed(followed: readonly string[], batch: Batch | undefined): void {
+    const { copy } = this;
+    if (copy.outdated !== undefined) this.#unexpected = undefined;
+    this.#unexpected?.explain(followed);
+    if (this.#comparison || !batch?.isAtEnd || !this.#unexpected?.areSettled(copy)) return;
+    copy.missed = this.#unexpected.missed;
+    this.#unexpected = undefined;
   }
 
   /** @param since time of the oldest change that this step has worked on */

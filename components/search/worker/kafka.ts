@@ -5,7 +5,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { heartbeatTopic } from "../../contract/topics.ts";
 import type { Brokers, Fetched, Metadata, Partition, Wanted } from "./brokers.ts";
-import type { ColumnName } from "./description.ts";
+import type { ColumnName } from "./catalog/description.ts";
 import { explain } from "./errors.ts";
 import { changeOf } from "./events.ts";
 import type { Change, Log, Positions } from "./parts.ts";

@@ -17,7 +17,7 @@ const description = "nx-search-worker";
 const actions = [
   ...["collections:create", "collections:delete", "collections:get", "collections:list"],
   ...["documents:import", "documents:delete", "documents:export", "documents:get"],
-  ...["aliases:get", "aliases:upsert", "metrics.json:list"],
+  ...["aliases:list", "aliases:upsert", "metrics.json:list"],
   ...["synonyms:list", "synonyms:upsert", "overrides:list", "overrides:upsert"],
   // From version 26 on, reading a collection's lists counts as `get`.
   ...["synonyms:get", "overrides:get"],

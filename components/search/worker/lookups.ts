@@ -1,5 +1,5 @@
 /** Finds the documents that a changed row leads to, a page at a time: a category with many products holds up nothing else. */
-import type { Way } from "./links.ts";
+import type { Way } from "./catalog/description.ts";
 import type { Change, Question, Source } from "./parts.ts";
 
 /** A question that is not answered to its end. */

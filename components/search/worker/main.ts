@@ -1,11 +1,12 @@
 /** Entry point of both containers of a worker's pod, and of the commands that run in it. */
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
+import { setFlagsFromString } from "node:v8";
 import { printable } from "../../settings/printable.ts";
 import { request, status } from "./commands.ts";
 import type { Config, Login } from "./config.ts";
 import { Desk } from "./desk.ts";
-import { explain } from "./errors.ts";
+import { explain, tellTrace } from "./errors.ts";
 import { serveKeys } from "./keys.ts";
 import { commands, metricsOf } from "./report.ts";
 import { Worker } from "./work.ts";
@@ -27,6 +28,8 @@ async function main(word = "", collection = ""): Promise<number | undefined> {
     return undefined;
   }
   if (word === "work") {
+    // By default the heap grows up to fourfold before the pages that have been written are freed.
+    setFlagsFromString("--heap-growing-percent=50");
     const worker = new Worker({ config, postgresql: login("postgresql"), kafka: login("kafka"), keys, tell: print });
     createServer((_, response) => {
       response
@@ -51,6 +54,7 @@ main(...process.argv.slice(2)).then(
     const repair =
       ". Repair it: kubectl delete job --namespace nx-persistent nx-postgresql-search-init && pulumi up --refresh";
     print(`${"failing".padEnd(10)} ${explain(error)}${isUnprepared ? repair : ""}`);
+    tellTrace(error, print);
     process.exit(1);
   },
 );

@@ -1,7 +1,7 @@
 /** What a collection needs of PostgreSQL, Kafka and Typesense. */
 import type { Declaration } from "./config.ts";
-import type { ColumnName } from "./description.ts";
-import type { Inspection } from "./plan.ts";
+import type { ColumnName } from "./catalog/description.ts";
+import type { Inspection } from "./catalog/plan.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 /** A row of the view, as JSON. */
@@ -16,7 +16,9 @@ export interface Refused {
   readonly reason: string;
 }
 
-export interface Rows {
+/** What the view has for some ids. */
+export interface Page {
+  readonly ids: readonly string[];
   readonly documents: readonly Document[];
   readonly refused: readonly Refused[];
 }
@@ -29,14 +31,17 @@ export interface Question extends ColumnName {
   readonly after?: string | undefined;
 }
 
-/** The primary. */
+/** The primary, for one collection. */
 export interface Source {
+  /** The lock for which a call waits, in words. */
+  readonly waitsFor?: string | undefined;
   inspect(declared: Declaration): Promise<Inspection>;
   snapshot(): Promise<Snapshot>;
   count(view: string): Promise<number>;
   /** The next ids in their order. */
   ids(view: string, after: string | undefined, limit: number): Promise<readonly string[]>;
-  rows(view: string, ids: readonly string[]): Promise<Rows>;
+  /** For the first of these ids: as many as a few megabytes hold, and at least one. */
+  rows(view: string, ids: readonly string[]): Promise<Page>;
   /** For each question the next distinct values, in their order. */
   lookUp(questions: readonly Question[], limit: number): Promise<readonly (readonly string[])[]>;
 }
@@ -52,7 +57,7 @@ export interface Change {
   /** Unset for a row that a snapshot has read. */
   readonly transaction: number | undefined;
   readonly isTruncate: boolean;
-  /** The watched columns, before and after. */
+  /** The watched keys, before and after. A tuple is a JSON array of texts. */
   readonly values: readonly { readonly column: string; readonly value: string }[];
 }
 
@@ -95,7 +100,7 @@ export interface Index {
   copyTuning(alias: string, collection: string): Promise<void>;
   write(collection: string, documents: readonly Document[]): Promise<readonly Refused[]>;
   remove(collection: string, ids: readonly string[]): Promise<void>;
-  stored(collection: string, ids: readonly string[]): Promise<readonly Document[]>;
+  stored(collection: string, ids: readonly string[]): AsyncIterable<Document>;
   /** All ids, in pages. */
   ids(collection: string): AsyncIterable<readonly string[]>;
   /** Whether every node that answers has as many documents as the leader. */

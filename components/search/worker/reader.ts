@@ -1,6 +1,6 @@
 /** The positions of one copy in its topics, and the events that it has not taken yet. */
 import type { Fetched, Partition, Wanted } from "./brokers.ts";
-import type { ColumnName } from "./description.ts";
+import type { ColumnName } from "./catalog/description.ts";
 import type { Batch, Change, Positions } from "./parts.ts";
 
 /** With more, events wait in Kafka: a copy that is held up costs no memory. */

@@ -1,5 +1,5 @@
 /** How a collection is, for `npm run search`, `npm run status` and Prometheus. Times are in milliseconds. */
-import type { State } from "./state.ts";
+import type { Copy, State } from "./state.ts";
 
 export const commands = ["rebuild", "back", "compare"] as const;
 export type Command = (typeof commands)[number];
@@ -12,6 +12,7 @@ export interface Report {
     readonly followedAt: number;
     readonly lag: number;
     readonly heartbeatAt: number | undefined;
+    readonly missed?: Copy["missed"];
   };
   /** What is being done beside following events. */
   readonly activity?: string | undefined;
@@ -27,13 +28,17 @@ interface Facts {
   readonly counts: ReadonlyMap<string, number>;
   readonly reasonToBuild: string | undefined;
   readonly isComparing: boolean;
+  readonly waitsFor: string | undefined;
   readonly isRejected: boolean;
   readonly problems: readonly string[];
 }
 
 const number = (value: number) => value.toLocaleString("en-US");
 
-function activityOf({ state: { next }, reasonToBuild, isComparing }: Facts): string | undefined {
+const documents = (count: number) => `${number(count)} document${count === 1 ? "" : "s"}`;
+
+function activityOf({ state: { next }, reasonToBuild, isComparing, waitsFor }: Facts): string | undefined {
+  if (waitsFor !== undefined) return `waiting for ${waitsFor}`;
   if (next?.load) return `building, ${number(next.load.read)} of ${number(next.load.rows)} rows read: ${next.reason}`;
   if (next) return `building, catching up: ${next.reason}`;
   if (reasonToBuild !== undefined) return `waiting to be built: ${reasonToBuild}`;
@@ -59,6 +64,7 @@ export function reportOf(facts: Facts): Report {
         followedAt: live.followedAt,
         lag: live.lag,
         heartbeatAt: live.heartbeatAt,
+        missed: live.missed,
       },
     }),
     activity: activityOf(facts),
@@ -93,12 +99,26 @@ export function statusOf({ collection, report, reportedAt, failure }: Posted, no
     ...problems,
   ];
   const figures = live
-    ? `${number(live.documents)} document${live.documents === 1 ? "" : "s"}, ${behind?.toFixed(1)} s behind, ` +
+    ? `${documents(live.documents)}, ${behind?.toFixed(1)} s behind, ` +
       (heartbeat === undefined ? "no heartbeat yet" : `heartbeat ${heartbeat.toFixed(0)} s ago`)
     : "not built yet";
   const isLate = (behind ?? 0) > patience.behind || (heartbeat ?? Infinity) > patience.heartbeat;
   const line = `${collection}: ${figures}${activity === undefined ? "" : `; ${activity}`}`;
-  return { line, problems: all, isWell: all.length === 0 && !isLate, documents: live?.documents, behind, heartbeat };
+  const missed = live?.missed;
+  const note =
+    missed &&
+    `the last comparison repaired ${documents(missed.count)} that no event led to, such as ${JSON.stringify(missed.example)}. See "Changes without an event" in docs/search.md`;
+  const isWell = all.length === 0 && !isLate;
+  return {
+    line,
+    problems: all,
+    note,
+    isWell,
+    documents: live?.documents,
+    behind,
+    heartbeat,
+    missed: live && (missed?.count ?? 0),
+  };
 }
 
 /** In Prometheus' text format. Both workers tell the same, also while neither can work. */
@@ -115,6 +135,11 @@ export function metricsOf(posted: readonly Posted[], now: number): string {
     ...gauge("documents", "Documents in the collection.", ({ documents }) => documents),
     ...gauge("behind_seconds", "Time from a commit until it can be searched.", ({ behind }) => behind),
     ...gauge("heartbeat_age_seconds", "Age of the last heartbeat of Debezium.", ({ heartbeat }) => heartbeat),
+    ...gauge(
+      "missed_documents",
+      "Repairs of the last comparison that events should have made.",
+      ({ missed }) => missed,
+    ),
     ...gauge("problems", "Problems that the command `search` names.", ({ problems }) => problems.length),
     "",
   ].join("\n");

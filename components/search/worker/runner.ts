@@ -2,12 +2,12 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { Collection, type CollectionArgs } from "./collection.ts";
 import type { Request } from "./desk.ts";
-import { explain, Uncertain } from "./errors.ts";
+import { explain, tellTrace, Uncertain } from "./errors.ts";
 import type { Parts } from "./parts.ts";
 import type { Report } from "./report.ts";
 
 /** Milliseconds. Steps that follow each other closely would have a statement and an import for every event. */
-const pauses = { waiting: 20, idle: 1000, least: 20, failed: 2000 };
+const pauses = { waiting: 20, queued: 100, idle: 1000, least: 20, failed: 2000 };
 
 export class Runner {
   readonly #args: CollectionArgs;
@@ -54,7 +54,10 @@ export class Runner {
         }
       } catch (error) {
         if (error instanceof Uncertain || stopped.aborted) throw error;
-        if (explain(error) !== this.#failure) parts.tell(`${this.#args.declared.name}: ${explain(error)}`);
+        if (explain(error) !== this.#failure) {
+          parts.tell(`${this.#args.declared.name}: ${explain(error)}`);
+          tellTrace(error, parts.tell);
+        }
         this.#failure = explain(error);
       } finally {
         this.#collection?.close();
@@ -73,7 +76,8 @@ export class Runner {
     await pause(Math.max(0, started + pauses.least - Date.now()));
     if (this.#hasNews) return;
     await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, pauses[progress]);
+      // Until just after a tick of the clock, which idle collections then have in common.
+      const timer = setTimeout(resolve, pauses[progress] - (Date.now() % pauses[progress]) + 2);
       this.#endPause = () => {
         clearTimeout(timer);
         resolve();

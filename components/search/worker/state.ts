@@ -1,7 +1,7 @@
 /** What is stored in Typesense beside the documents, and so is backed up, restored and lost with them. Times are in milliseconds. */
 import type { Lookup } from "./lookups.ts";
 import type { Positions, Refused } from "./parts.ts";
-import type { Plan } from "./plan.ts";
+import type { Plan } from "./catalog/plan.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 /** A collection behind an alias. It has every change before its positions, except those that its lookups are still to find. */
@@ -15,6 +15,8 @@ export interface Copy {
   /** That of the plan by which it was last loaded or compared; unset if a comparison is due. */
   storage?: Plan["storage"] | undefined;
   comparedAt: number;
+  /** What the last comparison has repaired, although events should have. */
+  missed?: { readonly count: number; readonly example: string } | undefined;
   positions: Positions;
   lookups: Lookup[];
   /** Set until every row has been read once. */

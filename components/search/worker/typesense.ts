@@ -3,8 +3,9 @@ import { Agent } from "node:http";
 import { Client, Errors } from "typesense";
 import { stateCollection, type Config, type Declaration } from "./config.ts";
 import { explain, Uncertain, within } from "./errors.ts";
-import { documentsIn } from "./exported.ts";
+import { documentOf, documentsIn } from "./exported.ts";
 import type { Document, Index, Refused } from "./parts.ts";
+import { batched, limited } from "./sharing.ts";
 
 /** What a worker needs to write. */
 export interface Access {
@@ -50,13 +51,6 @@ function addressed(ids: readonly string[]) {
   return { filters: groups.map((group) => `id:[${group.join(",")}]`), others: usable.filter((id) => !isPlain(id)) };
 }
 
-/** An exported document as it was written: Typesense adds the paths into objects, and lists them under `.flat`. */
-function documentOf(json: string): Document {
-  const { ".flat": added = [], ...stored } = JSON.parse(json) as { id: string; ".flat"?: string[] };
-  const written = Object.entries(stored).filter(([name]) => !added.includes(name));
-  return { id: stored.id, json: JSON.stringify(Object.fromEntries(written)) };
-}
-
 /** Without an answer, that of a server which is not available. */
 const statusOf = (error: unknown) => (error instanceof Errors.TypesenseError ? error.httpStatus : undefined) ?? 503;
 
@@ -82,6 +76,29 @@ export class TypesenseIndex implements Index {
   readonly #access: Access;
   readonly #agent = new Agent({ keepAlive: true, timeout: 20_000 });
   readonly #client: Client;
+  /** Bounds the connections, and the copies of documents in memory. */
+  readonly #inTurn = limited(8);
+  readonly #aliases = batched<void, ReadonlyMap<string, string>>(async () => {
+    const { aliases } = await ask(this.#client.aliases().retrieve());
+    return new Map(aliases.map(({ name, collection_name }) => [name, collection_name]));
+  });
+  readonly #states = batched(async (aliases: readonly string[]) => {
+    const states = new Map<string, string>();
+    for (const filter_by of addressed(aliases).filters) {
+      const lines = (await ifFound(this.#documents(stateCollection).export({ filter_by })))?.split("\n") ?? [];
+      for (const { id, json } of lines.filter(Boolean).map(documentOf))
+        states.set(id, (JSON.parse(json) as { state: string }).state);
+    }
+    return states;
+  });
+  readonly #save = batched((states: readonly Document[]) =>
+    this.write(stateCollection, states).catch((error: unknown) => {
+      // Somebody has deleted the collection: the next worker makes it again.
+      throw error instanceof Errors.ObjectNotFound
+        ? new Uncertain(`Typesense has no collection ${stateCollection}`)
+        : error;
+    }),
+  );
 
   constructor(config: Config["typesense"], access: Access) {
     this.#config = config;
@@ -101,10 +118,10 @@ export class TypesenseIndex implements Index {
     this.#agent.destroy();
   }
 
-  async collections(): Promise<ReadonlyMap<string, number>> {
+  readonly collections = batched<void, ReadonlyMap<string, number>>(async () => {
     const all = await ask(this.#client.collections().retrieve());
     return new Map(all.map(({ name, num_documents }) => [name, num_documents]));
-  }
+  });
 
   async create(name: string, schema: Declaration["schema"]): Promise<void> {
     const nested = schema.fields.some((field) => field.type.startsWith("object") || /\w\.\w/.test(field.name));
@@ -116,7 +133,7 @@ export class TypesenseIndex implements Index {
   }
 
   async target(alias: string): Promise<string | undefined> {
-    return (await ifFound(this.#client.aliases(alias).retrieve()))?.collection_name;
+    return (await this.#aliases()).get(alias);
   }
 
   async point(alias: string, collection: string): Promise<void> {
@@ -149,10 +166,12 @@ export class TypesenseIndex implements Index {
       .filter(({ id }) => isTooLong(id))
       .map(({ id }) => ({ id, reason: "its id is too long to be deleted" }));
     if (documents.length === 0) return refused;
-    const body = documents.map(({ json }) => json).join("\n");
-    const lines = (
-      await ask(this.#documents(collection).import(body, { action: "upsert", dirty_values: "reject" }))
-    ).split("\n");
+    const lines = await this.#inTurn(async () => {
+      const body = documents.map(({ json }) => json).join("\n");
+      return (await ask(this.#documents(collection).import(body, { action: "upsert", dirty_values: "reject" }))).split(
+        "\n",
+      );
+    });
     for (const [index, { id }] of documents.entries()) {
       const {
         success,
@@ -168,20 +187,21 @@ export class TypesenseIndex implements Index {
 
   async remove(collection: string, ids: readonly string[]): Promise<void> {
     const { filters, others } = addressed(ids);
-    for (const filter_by of filters) await ask(this.#documents(collection).delete({ filter_by }));
-    for (const id of others) await ifFound(this.#client.collections(collection).documents(id).delete());
+    for (const filter_by of filters) await this.#inTurn(() => ask(this.#documents(collection).delete({ filter_by })));
+    for (const id of others)
+      await this.#inTurn(() => ifFound(this.#client.collections(collection).documents(id).delete()));
   }
 
-  async stored(collection: string, ids: readonly string[]): Promise<readonly Document[]> {
+  async *stored(collection: string, ids: readonly string[]): AsyncGenerator<Document> {
     const { filters, others } = addressed(ids);
-    const lines: string[] = [];
     for (const filter_by of filters)
-      lines.push(...(await ask(this.#documents(collection).export({ filter_by }))).split("\n"));
+      yield* documentsIn(await ask(this.#documents(collection).exportStream({ filter_by })));
     for (const id of others) {
-      const document = await ifFound(this.#client.collections(collection).documents(id).retrieve());
-      if (document) lines.push(JSON.stringify(document));
+      // As bytes: the library would round large numbers.
+      const path = `/collections/${collection}/documents/${encodeURIComponent(id)}`;
+      const json = await ifFound(this.#client.apiCall.get<Buffer>(path, {}, { responseType: "arraybuffer" }));
+      if (json) yield { id, json: json.toString() };
     }
-    return lines.filter(Boolean).map(documentOf);
   }
 
   async *ids(collection: string): AsyncGenerator<readonly string[]> {
@@ -215,19 +235,12 @@ export class TypesenseIndex implements Index {
   }
 
   async state(alias: string): Promise<string | undefined> {
-    return (await ifFound(this.#client.collections<{ state: string }>(stateCollection).documents(alias).retrieve()))
-      ?.state;
+    return (await this.#states(alias)).get(alias);
   }
 
   async save(alias: string, state: string): Promise<void> {
-    const [refused] = await this.write(stateCollection, [
-      { id: alias, json: JSON.stringify({ id: alias, state }) },
-    ]).catch((error: unknown) => {
-      // Somebody has deleted the collection: the next worker makes it again.
-      throw error instanceof Errors.ObjectNotFound
-        ? new Uncertain(`Typesense has no collection ${stateCollection}`)
-        : error;
-    });
+    const all = await this.#save({ id: alias, json: JSON.stringify({ id: alias, state }) });
+    const refused = all.find(({ id }) => id === alias);
     if (refused) throw new Error(`Typesense refuses the state: ${refused.reason}`);
   }
 

@@ -3,12 +3,14 @@ import { setTimeout as pause } from "node:timers/promises";
 import { KafkaBrokers } from "./brokers.ts";
 import type { Config, Login } from "./config.ts";
 import { Desk } from "./desk.ts";
-import { explain } from "./errors.ts";
+import { explain, tellTrace } from "./errors.ts";
 import { Topics } from "./kafka.ts";
 import { newKey } from "./keys.ts";
+import { Primary } from "./primary.ts";
 import type { Posted } from "./report.ts";
 import { Runner } from "./runner.ts";
-import { Primary } from "./source.ts";
+import { Turns } from "./sharing.ts";
+import { ViewSource } from "./source.ts";
 import { TypesenseIndex } from "./typesense.ts";
 
 export interface WorkerArgs {
@@ -22,6 +24,8 @@ export interface WorkerArgs {
 
 /** Milliseconds between two visits to the desk. */
 const visitEvery = 1000;
+/** A read that lasts so many milliseconds is checked as often for being in the way. */
+const checkEvery = 100;
 
 export class Worker {
   /** What the desk has last had. */
@@ -42,7 +46,10 @@ export class Worker {
   async run(): Promise<never> {
     for (;;) {
       await this.#term().catch((error: unknown) => {
-        if (explain(error) !== this.#lastFailure) this.#args.tell(`stopped: ${explain(error)}`);
+        if (explain(error) !== this.#lastFailure) {
+          this.#args.tell(`stopped: ${explain(error)}`);
+          tellTrace(error, this.#args.tell);
+        }
         this.#lastFailure = explain(error);
       });
       // Longer than a visit: the other worker has its turn first.
@@ -72,33 +79,41 @@ export class Worker {
     // Also shows that the lock has lasted until now.
     this.posted = await desk.read();
     tell("this worker is the active one");
-    const loading = new Set<string>();
+    const shared = { comparisonHour: config.comparisonHour, loading: new Turns(1), comparing: new Turns(2) };
     const runners = new Map(
       config.collections.map((declared) => {
         const last = this.posted.find(({ collection }) => collection === declared.name)?.report ?? null;
-        return [declared.name, new Runner({ declared, comparisonHour: config.comparisonHour, loading }, last)];
+        return [declared.name, new Runner({ declared, ...shared }, last)];
       }),
     );
-    const source = new Primary(config, postgresql);
+    const primary = new Primary(config, postgresql);
     const stop = new AbortController();
     const topics = new Topics(new KafkaBrokers(config.kafka, kafka), config.kafka.topicPrefix, tell);
     const running = [...runners.values()].map((runner) =>
-      runner.run({ source, index, log: topics.logFor(runner.wake), tell }, stop.signal),
+      runner.run({ source: new ViewSource(primary), index, log: topics.logFor(runner.wake), tell }, stop.signal),
     );
     try {
-      await Promise.race([...running, this.#visit(desk, runners, stop.signal)]);
+      await Promise.race([...running, this.#visit(desk, primary, runners, stop.signal)]);
     } finally {
       // Nobody waits for what is on its way: the next key makes it harmless.
       stop.abort();
       index.close();
-      void source.close();
+      void primary.close();
       void topics.close();
     }
   }
 
-  async #visit(desk: Desk, runners: ReadonlyMap<string, Runner>, stopped: AbortSignal): Promise<void> {
+  async #visit(
+    desk: Desk,
+    primary: Primary,
+    runners: ReadonlyMap<string, Runner>,
+    stopped: AbortSignal,
+  ): Promise<void> {
     for (;;) {
-      await pause(visitEvery, undefined, { signal: stopped });
+      for (const until = Date.now() + visitEvery; Date.now() < until;) {
+        await pause(checkEvery, undefined, { signal: stopped });
+        if (primary.longest >= checkEvery) await desk.giveWay();
+      }
       await desk.post(new Map([...runners].map(([name, runner]) => [name, runner.report()])));
       for (const { collection, request } of await desk.takeRequests()) runners.get(collection)?.ask(request);
       this.posted = await desk.read();

@@ -1,17 +1,13 @@
 /** Makes documents of a copy what the view has now. */
-import type { Parts, Refused, Rows } from "./parts.ts";
-import type { Plan } from "./plan.ts";
+import { withoutNulls } from "./documents.ts";
+import type { Document, Page, Parts, Refused } from "./parts.ts";
+import type { Plan } from "./catalog/plan.ts";
 import type { Copy } from "./state.ts";
 
 /** Of one statement and one import. The first is small, because nothing is known of the documents' size. */
 const page = { first: 50, rows: 2000, bytes: 1_000_000 };
 /** The state is written every few seconds: only the pod's log has all keys. */
 const keptRefusals = 100;
-
-/** What the view has for some ids. */
-export interface Page extends Rows {
-  readonly ids: readonly string[];
-}
 
 export class Writer {
   readonly #parts: Parts;
@@ -34,17 +30,17 @@ export class Writer {
   /** What the view has for these ids. */
   async *pagesOf(ids: readonly string[]): AsyncGenerator<Page> {
     for (let start = 0; start < ids.length;) {
-      const some = ids.slice(start, start + this.#size);
-      start += some.length;
-      yield await this.#read(some);
+      const read = await this.#read(ids.slice(start, start + this.#size));
+      start += read.ids.length;
+      yield read;
     }
   }
 
-  /** Writes the rows, and deletes the documents of ids that have none. Resolves with the number of refused rows. */
-  async write({ ids, documents, refused: unreadable }: Page): Promise<number> {
+  /** Writes the rows, and deletes the documents of ids that have none. Resolves with the refused rows. */
+  async write({ ids, documents, refused: unreadable }: Page): Promise<readonly Refused[]> {
     const { index } = this.#parts;
     const { name, shape, load } = this.#copy;
-    const misfits = await index.write(name, documents);
+    const misfits = await this.#import(documents);
     const refused = [...unreadable, ...misfits];
     // One bad row can make a view fail for every id, and a copy of another shape can refuse every row: neither must empty it.
     const remaining = new Set([...documents, ...unreadable].map(({ id }) => id));
@@ -52,7 +48,19 @@ export class Writer {
     const gone = ids.filter((id) => !remaining.has(id));
     if (!load) await index.remove(name, gone);
     this.#report(new Set(ids), refused);
-    return refused.length;
+    return refused;
+  }
+
+  /** Which arrays may have nulls depends on the field and on Typesense's version: only a document that it refuses loses them. */
+  async #import(documents: readonly Document[]): Promise<readonly Refused[]> {
+    const write = (some: readonly Document[]) => this.#parts.index.write(this.#copy.name, some);
+    const refused = new Map((await write(documents)).map((each) => [each.id, each]));
+    const stripped = documents.flatMap(({ id, json: given }) => {
+      const json = refused.has(id) ? withoutNulls(given, this.#plan.fields) : undefined;
+      return json === undefined ? [] : [{ id, json }];
+    });
+    for (const { id } of stripped) refused.delete(id);
+    return [...refused.values(), ...(stripped.length > 0 ? await write(stripped) : [])];
   }
 
   async #read(ids: readonly string[]): Promise<Page> {
@@ -62,7 +70,7 @@ export class Writer {
       const fitting = Math.ceil((page.bytes * rows.documents.length) / bytes);
       this.#size = Math.min(fitting, page.rows, 2 * this.#size);
     }
-    return { ids, ...rows };
+    return rows;
   }
 
   #report(read: ReadonlySet<string>, refused: readonly Refused[]): void {

@@ -5,12 +5,14 @@ import type pg from "pg";
 import type { Declaration } from "../../../components/search/worker/config.ts";
 import { Desk } from "../../../components/search/worker/desk.ts";
 import { isPending, isVisible } from "../../../components/search/worker/snapshot.ts";
-import { Primary } from "../../../components/search/worker/source.ts";
+import { Primary } from "../../../components/search/worker/primary.ts";
+import { ViewSource } from "../../../components/search/worker/source.ts";
 import { eventually } from "../../e2e/support/eventually.ts";
 import { declare, login, SearchDatabase } from "./servers.ts";
 
 const database = new SearchDatabase(25932);
-const source = new Primary(database.config, login);
+const primary = new Primary(database.config, login);
+const source = new ViewSource(primary);
 const superuser = (statement: string) => database.pair.primary.sql(statement);
 let app: pg.Client;
 
@@ -34,7 +36,7 @@ beforeAll(async () => {
   database.prepare(shop, declare("sale.other"));
 });
 afterAll(async () => {
-  await source.close();
+  await primary.close();
   await database.remove();
 });
 beforeEach(() =>
@@ -79,7 +81,7 @@ describe("the catalog", () => {
       `create table sale.more (id int); create view sale.other as select d.* from ${view} d join sale.more using (id)`,
     );
     expect(await problemsOf(declare("sale.other", lines))).toEqual([
-      "sale.other reads sale.more, which has no line under `changes`. Add `sale.more: COLUMN`, with the column that has the document's id",
+      "sale.other reads sale.more, which has no line under `changes`. Add `sale.more: id`",
     ]);
   });
 
@@ -139,6 +141,20 @@ describe("the catalog", () => {
     ]);
   });
 
+  test.each([
+    "alter table sale.variants replica identity default",
+    "alter table sale.variants rename product_id to product",
+    `alter view ${view} rename title to name`,
+    "create table sale.more () inherits (sale.variants)",
+    `${definition.replace("create", "create or replace")} where p.id > 0`,
+  ])("is described again after a migration, and not after a write: %s", async (migration) => {
+    const before = await source.inspect(shop);
+    await app.query("insert into categories values (1)");
+    expect(await source.inspect(shop)).toBe(before);
+    await app.query(migration);
+    expect(await source.inspect(shop)).not.toEqual(before);
+  });
+
   test("tells a changed view, rewritten tables and a new slot apart, and is not held up by a migration's locks", async () => {
     const changed = async (change: () => unknown) => {
       const before = await planOf();
@@ -174,6 +190,7 @@ describe("the statements", () => {
     expect(await source.ids(view, "9", 9)).toEqual(["10", "11", "12", "9007199254740993"]);
     const json = '{"id": "9007199254740993", "tags": [], "title": "a \\"b\\"\\n"}';
     expect(await source.rows(view, ["9007199254740993", "99"])).toEqual({
+      ids: ["9007199254740993", "99"],
       documents: [{ id: "9007199254740993", json }],
       refused: [],
     });

@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import pg from "pg";
 import { search } from "../../../components/settings/search.ts";
+import { timezone } from "../../../components/postgresql/parameters.ts";
 import { declarationsOf, readable } from "../../../components/search/pods.ts";
 import type { Config, Declaration } from "../../../components/search/worker/config.ts";
 import { Pair, scripts, type CommandResult } from "../scripts/server.ts";
@@ -35,6 +36,7 @@ export class SearchDatabase {
   async start(): Promise<void> {
     const { primary } = this.pair;
     const settings = {
+      timezone,
       wal_level: "logical",
       listen_addresses: "127.0.0.1",
       hba_file: path.join(scripts, "pg_hba.conf"),

@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
 import fc from "fast-check";
+import { isStoredAs } from "../../../components/search/worker/documents.ts";
+import type { Document } from "../../../components/search/worker/parts.ts";
 import { Uncertain } from "../../../components/search/worker/errors.ts";
 import { replaceKey } from "../../../components/search/worker/keys.ts";
 import { clientOf, TypesenseIndex } from "../../../components/search/worker/typesense.ts";
@@ -26,6 +28,12 @@ async function idsIn(collection: string): Promise<string[]> {
   return ids.sort();
 }
 
+async function stored(collection: string, ids: readonly string[]): Promise<Document[]> {
+  const documents: Document[] = [];
+  for await (const each of index.stored(collection, ids)) documents.push(each);
+  return documents;
+}
+
 beforeAll(async () => {
   await Promise.all([nodes.start(20), nodes.start(21)]);
   await takeOver();
@@ -48,7 +56,7 @@ test("an id of any characters is written, found and deleted, and no other docume
       ids.map((id) => document(id)),
     ),
   ).toEqual([]);
-  expect((await index.stored(name(1), ids)).map(({ id }) => id).sort()).toEqual([...ids].sort());
+  expect((await stored(name(1), ids)).map(({ id }) => id).sort()).toEqual([...ids].sort());
   const [gone, kept] = [ids.filter((_, n) => n % 2), ids.filter((_, n) => !(n % 2))];
   await index.remove(name(1), [...gone, "never", "never there", ""]);
   expect(await idsIn(name(1))).toEqual(kept.sort());
@@ -61,7 +69,7 @@ test("more ids than a URL holds are found and deleted", async () => {
     name(2),
     ids.map((id) => document(id)),
   );
-  expect([await idsIn(name(2)), (await index.stored(name(2), ids)).length]).toEqual([ids, ids.length]);
+  expect([await idsIn(name(2)), (await stored(name(2), ids)).length]).toEqual([ids, ids.length]);
   await index.remove(name(2), ids);
   expect(await idsIn(name(2))).toEqual([]);
 });
@@ -81,7 +89,7 @@ test("refused documents are named, and a write replaces the whole document", asy
     { id: "2", reason: "Field `name` must be a string." },
     { id: "3", reason: expect.stringContaining("is not found in the document") },
   ]);
-  expect(await index.stored(name(3), ["1", "2", "3"])).toEqual([document("1")]);
+  expect(await stored(name(3), ["1", "2", "3"])).toEqual([document("1")]);
 });
 
 test("documents with objects, places and lists come back as they were written, so that a comparison leaves them alone", async () => {
@@ -103,8 +111,8 @@ test("documents with objects, places and lists come back as they were written, s
     other: { a: [1] },
   };
   expect(await index.write(name(6), [document("1", given)])).toEqual([]);
-  expect((await index.stored(name(6), ["1"])).map(({ json }) => JSON.parse(json) as unknown)).toEqual([
-    { id: "1", ...given },
+  expect((await stored(name(6), ["1"])).map(({ json }) => isStoredAs(document("1", given).json, json, []))).toEqual([
+    true,
   ]);
 });
 

@@ -74,7 +74,7 @@ test("a refused document is named, leaves no former one, holds up nothing, and c
 test("a view that fails for every row empties nothing, by events, a comparison or a rebuild", async () => {
   const rows = model.database.rows;
   model.database.rows = (_, ids) =>
-    Promise.resolve({ documents: [], refused: ids.map((id) => ({ id, reason: "division by zero" })) });
+    Promise.resolve({ ids, documents: [], refused: ids.map((id) => ({ id, reason: "division by zero" })) });
   model.change(rename("s.products", 1, "changed"), { table: "s.tags" });
   await model.settle();
   expect(model.told).toContainEqual(expect.stringContaining("was compared"));
@@ -99,10 +99,34 @@ test("the nightly comparison repairs what no event has told: changed, missing an
   expect(model.told.filter((line) => line.includes("compared"))).toEqual([
     expect.stringContaining("3 documents were repaired"),
   ]);
+  model.kill();
+  expect((await report()).live?.missed).toEqual({ count: 3, example: "1" });
+  model.pass(24 * hour);
+  await model.settle();
+  expect((await report()).live?.missed).toBeUndefined();
+});
+
+test("a repair is not reported if its event was on its way, or if a rewritten table has called for the comparison", async () => {
+  model.unsent.push(...model.database.commit([rename("s.categories", 1, "late")]));
+  model.database.show();
+  model.pass(23 * hour);
+  while ((await model.step()) === "busy");
+  await model.settle();
+  expect([model.told.at(-1), (await report()).live?.missed]).toEqual([
+    expect.stringContaining(" 1500 documents"),
+    undefined,
+  ]);
+  model.database.commit([rename("s.products", 1, "silent")]);
+  model.database.catalog.storage = "2";
+  await model.settle();
+  expect([model.told.at(-1), (await report()).live?.missed]).toEqual([
+    expect.stringContaining(" 1 documents"),
+    undefined,
+  ]);
 });
 
 test("a comparison that fails is reported, and the collection follows meanwhile", async () => {
-  model.index.stored = () => Promise.reject(new Error("no answer"));
+  model.index.stored = () => new ReadableStream({ start: (stream) => stream.error(new Error("no answer")) });
   model.pass(23 * hour);
   await model.step();
   model.change(rename("s.products", 1, "changed"));

@@ -1,7 +1,7 @@
 /** A database in memory with a view of five tables, and the events of its transactions. */
-import { linksOf } from "../../../components/settings/search.ts";
+import { linksOf } from "../../../components/settings/search-links.ts";
 import type { Declaration } from "../../../components/search/worker/config.ts";
-import type { Way } from "../../../components/search/worker/links.ts";
+import type { Way } from "../../../components/search/worker/catalog/description.ts";
 import type { Change, Document, Source } from "../../../components/search/worker/parts.ts";
 
 export type Row = Readonly<{ id: number; name: string; ref: number }>;
@@ -102,7 +102,10 @@ export class ModelDatabase implements Source {
   }
 
   inspect: Source["inspect"] = () =>
-    Promise.resolve({ plan: { documents: declared.documents, ways, ...this.catalog }, problems: [] });
+    Promise.resolve({
+      plan: { documents: declared.documents, fields: declared.schema.fields, ways, ...this.catalog },
+      problems: [],
+    });
 
   snapshot: Source["snapshot"] = () =>
     Promise.resolve({ end: this.transaction, running: [], next: (this.transaction + (this.#committed ? 1 : 0)) >>> 0 });
@@ -111,7 +114,7 @@ export class ModelDatabase implements Source {
 
   ids: Source["ids"] = (_, after, limit) => Promise.resolve(page(this.tables["s.products"].keys(), after, limit));
 
-  rows: Source["rows"] = (_, ids) => Promise.resolve({ documents: this.documents(ids.map(Number)), refused: [] });
+  rows: Source["rows"] = (_, ids) => Promise.resolve({ ids, documents: this.documents(ids.map(Number)), refused: [] });
 
   lookUp: Source["lookUp"] = (questions, limit) =>
     Promise.resolve(

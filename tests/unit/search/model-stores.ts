@@ -97,7 +97,7 @@ export class ModelIndex implements Index {
   remove: Index["remove"] = (name, ids) => Promise.resolve(ids.forEach((id) => this.#of(name).delete(id)));
 
   stored: Index["stored"] = (name, ids) =>
-    Promise.resolve(
+    ReadableStream.from(
       ids.filter((id) => this.#of(name).has(id)).map((id) => ({ id, json: this.#of(name).get(id) ?? "" })),
     );
 

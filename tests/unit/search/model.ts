@@ -2,6 +2,7 @@
 import { Collection } from "../../../components/search/worker/collection.ts";
 import { Uncertain } from "../../../components/search/worker/errors.ts";
 import type { Change, Parts } from "../../../components/search/worker/parts.ts";
+import { Turns } from "../../../components/search/worker/sharing.ts";
 import { declared, ModelDatabase, type Write } from "./model-database.ts";
 import { Failure, Missing, ModelIndex, ModelLog } from "./model-stores.ts";
 
@@ -28,7 +29,7 @@ export class Model {
   #slow<Store extends object>(store: Store): Store {
     const get = (_: Store, name: string | symbol) => {
       const method = store[name as keyof Store] as (...args: unknown[]) => unknown;
-      if (store === this.index && name === "ids") return method;
+      if (name === "waitsFor" || name === "stored" || (store === this.index && name === "ids")) return method;
       return async (...args: unknown[]) => {
         this.pass(1);
         try {
@@ -68,7 +69,8 @@ export class Model {
     return (this.#collection ??= await Collection.open(this.#parts, {
       declared,
       comparisonHour: 2,
-      loading: new Set(),
+      loading: new Turns(1),
+      comparing: new Turns(1),
     }));
   }
 

@@ -54,6 +54,19 @@ describe("a preview", () => {
     [{ fields: [{ name: "a", type: "text" }] }, /"text" is not one of string, /],
     [{ fields: [{ name: "a", type: "string", facets: true }] }, /unknown setting \(did you mean facet\?\)/],
     [{ changes: { "sale.products": "products.id" } }, /"products.id" is not COLUMN, SCHEMA.TABLE.COLUMN or /],
+    [
+      { name: "products" },
+      /name is not a setting: the key under `collections` is the name .* Remove it with `pulumi config rm/,
+    ],
+    [{ enable_nested_fields: true }, /is not a setting: a field of type object/],
+    [{ fields: [{ ...fields[0], store: false }] }, /store is not a setting: .* `exclude_fields`/],
+    [
+      { fields: [{ ...fields[0], reference: "brands.id" }] },
+      /reference is not a setting: .* Join the table in the view/,
+    ],
+    [{ changes: { "sale.products": "(shop, id)" } }, /Keys of several columns are A \|\| '-' \|\| B/],
+    [{ changes: { "sale.products": "'a' || 'b'" } }, /is not COLUMN/],
+    [{ changes: { "sale.products": ["id", "(shop, id) = sale.products.parent"] } }, /is not COLUMN/],
     [{ changes: { "sale.products": "" } }, /"" is not COLUMN/],
     [
       { changes: { "public.categories": "sale.products.category_id" } },
@@ -117,7 +130,7 @@ describe("stack production with a collection", () => {
     );
   });
 
-  test("has a program that fits into a ConfigMap, and runs from there without node_modules", async () => {
+  test("has a program that fits into a ConfigMap, runs from there without node_modules, and has readable stack traces", async () => {
     const [program, config] = [
       await inputsOf<Files>("ConfigMap", "nx-search-worker-program"),
       await inputsOf<Files>("ConfigMap", "nx-search-worker"),
@@ -139,12 +152,19 @@ describe("stack production with a collection", () => {
     for (const [name, text] of Object.entries(texts)) writeFileSync(path.join(folder, name), text);
     for (const [name, text] of Object.entries(program.binaryData))
       writeFileSync(path.join(folder, name), text, "base64");
-    const { status, stdout, stderr } = spawnSync(process.execPath, ["start.mjs", "status"], {
-      cwd: folder,
-      env: { CONFIG: "config.json", CREDENTIALS: "." },
-      encoding: "utf8",
-    });
+    const run = () =>
+      spawnSync(process.execPath, ["start.mjs", "status"], {
+        cwd: folder,
+        env: { CONFIG: "config.json", CREDENTIALS: "." },
+        encoding: "utf8",
+      });
+    const { status, stdout, stderr } = run();
+    const [caught, uncaught] = ["{}", "{"].map(
+      (broken) => (writeFileSync(path.join(folder, "config.json"), broken), run()),
+    );
     rmSync(folder, { recursive: true });
+    expect(caught?.stdout).toMatch(/at connection \(worker\/primary\.ts, .*\n +at \S*open \(worker\/desk\.ts, /);
+    expect(uncaught).toMatchObject({ status: 1, stderr: expect.stringContaining("worker/main.ts") });
     expect({ status, stdout, stderr }).toEqual({
       status: 1,
       stdout: "failing    connect ECONNREFUSED 127.0.0.1:25999\n",

@@ -25,6 +25,7 @@ describe("a report", () => {
       'bana_search_documents{collection="products"} 120000',
       'bana_search_behind_seconds{collection="products"} 0.4',
       'bana_search_heartbeat_age_seconds{collection="products"} 3',
+      'bana_search_missed_documents{collection="products"} 0',
       'bana_search_problems{collection="products"} 0',
     ]);
   });

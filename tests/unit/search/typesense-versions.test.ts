@@ -16,7 +16,7 @@ let index: TypesenseIndex;
 const server = createServer((request, response) => {
   void text(request).then((body) => {
     const line = `${request.method} ${request.url}`;
-    const answer = answers[line];
+    const answer = answers[line.replace(/import\?.*/, "import")];
     received.set(line, body);
     if (typeof answer === "string") response.end(answer);
     else
@@ -40,6 +40,23 @@ async function exportedIds(lines: string): Promise<string[]> {
   for await (const page of index.ids("new")) ids.push(...page);
   return ids;
 }
+
+test("any version: collections that look at the same moment share each request", async () => {
+  const aliases = ["a", "b", "c"];
+  answers = {
+    "GET /collections": [],
+    "GET /aliases": { aliases: [{ name: "b", collection_name: "b1" }] },
+    "POST /collections/nx_search_state/documents/import": '{"success":true}\n'.repeat(3),
+  };
+  let requests = 0;
+  server.on("request", () => requests++);
+  const look = async (alias: string) => {
+    await index.collections();
+    await index.save(alias, (await index.state(alias)) ?? "{}");
+    return index.target(alias);
+  };
+  expect([await Promise.all(aliases.map(look)), requests]).toEqual([[undefined, "b1", undefined], 4]);
+});
 
 test("26 and later: the key may list synonyms and curations, which counts as `get`", () => {
   expect(bodyOf("POST /keys")["actions"]).toEqual(expect.arrayContaining(["synonyms:get", "overrides:get"]));

@@ -1,12 +1,13 @@
 /** Makes of a declaration and the catalog what a collection follows, and finds what speaks against building it. */
-import { sha256 } from "../../passwords/digest.ts";
-import type { Declaration } from "./config.ts";
-import type { Column, Description, Relation } from "./description.ts";
-import { checkLinks, isKeyType, type Way } from "./links.ts";
+import { sha256 } from "../../../passwords/digest.ts";
+import type { Declaration, Field } from "../config.ts";
+import { isKeyType, type Column, type Description, type Relation, type Routine, type Way } from "./description.ts";
+import { checkLinks } from "./links.ts";
 
 export interface Plan {
   /** SCHEMA.NAME of the table or view. */
   readonly documents: string;
+  readonly fields: readonly Field[];
   readonly ways: readonly Way[];
   /** Digest of the declaration and the view. */
   readonly shape: string;
@@ -21,9 +22,9 @@ export interface Inspection {
   readonly plan?: Plan;
   /** With one of these, nothing is built. A collection that exists follows as well as it can. */
   readonly problems: readonly string[];
+  /** Changes that lead to no document. The collection is built and compared all the same, but is not ready. */
+  readonly gaps?: readonly string[];
 }
-
-type Field = Declaration["schema"]["fields"][number];
 
 const wholeNumbers = ["int2", "int4", "int8"];
 const numbers = [...wholeNumbers, "float4", "float8", "numeric"];
@@ -51,15 +52,37 @@ function fieldProblems(field: Field, { name: view, columns }: Relation): string[
   if (fits(field, column)) return [];
   const isTime = type === "int64" && /^(date|timestamp)/.test(column.base) && !column.isArray;
   const fix = isTime
-    ? `Use a view with extract(epoch from ${name})::bigint`
+    ? `Use a view with extract(epoch from ${name}${column.base === "timestamptz" ? "" : "::timestamptz"})::bigint`
     : "Change the field, or cast the column in a view";
   return [`the field ${name} is ${type}, and the column of ${view} is ${column.type}. ${fix}`];
 }
 
+const whenSearching = "which changes without an event. Put the time into the document, and filter when you search";
+
+/** A line for a table that a function reads is believed. */
+function gapsOf({ name, tables, isDynamic, isUnstable }: Routine, ways: readonly Way[]): string[] {
+  const fix = "in the view itself, with a line under `changes`";
+  return [
+    ...tables
+      .filter((table) => !ways.some((way) => way.table === table))
+      .map((table) => `the function ${name} reads ${table}, whose changes lead to no document. Join the table ${fix}`),
+    ...(isDynamic && tables.length === 0
+      ? [`the function ${name} runs dynamic SQL. Join each table that it reads ${fix}`]
+      : []),
+    ...(isUnstable ? [`the function ${name} uses the time or another value ${whenSearching}`] : []),
+  ];
+}
+
 const digest = (value: unknown) => sha256(JSON.stringify(value)).slice(0, 16);
 
-/** @param log names of the servers and of the topics */
-export function inspect(declared: Declaration, description: Description, log: readonly string[]): Inspection {
+interface Surroundings {
+  /** Names of the servers and of the topics. */
+  readonly log: readonly string[];
+  /** Those that the view is read with. */
+  readonly settings: object;
+}
+
+export function inspect(declared: Declaration, description: Description, { log, settings }: Surroundings): Inspection {
   const { documents, schema } = declared;
   const relation = description.relations.find(({ name }) => name === documents);
   if (!relation)
@@ -70,7 +93,7 @@ export function inspect(declared: Declaration, description: Description, log: re
   if (!id)
     return { problems: [`${documents} has no column id. Use a view that calls its key so: select KEY as id, ...`] };
   if (!isKeyType(id)) return { problems: [`${documents}.id is ${id.type}: it must be a whole number, uuid or text`] };
-  const { ways, problems } = checkLinks(relation, declared.links, description);
+  const { ways, problems, gaps } = checkLinks(relation, declared.links, description);
   if (relation.kind === "m" || relation.kind === "f") return { problems };
   const columns = relation.columns.map(({ name, type }) => [name, type]);
   // In any order: Pulumi and people sort lines.
@@ -78,17 +101,16 @@ export function inspect(declared: Declaration, description: Description, log: re
   return {
     plan: {
       documents,
+      fields: schema.fields,
       ways,
       shape: digest([documents, schema, lines, columns, description.definition]),
       log: digest([log, description.slot]),
-      storage: description.storage,
+      storage: digest([description.storage, settings, description.routines]),
     },
+    gaps: [...gaps, ...description.routines.flatMap((routine) => gapsOf(routine, ways))],
     problems: [
       ...problems,
-      ...description.unstable.map(
-        (call) =>
-          `${documents} uses ${call}, which changes without an event. Put the time into the document, and filter when you search`,
-      ),
+      ...description.unstable.map((call) => `${documents} uses ${call}, ${whenSearching}`),
       ...schema.fields.flatMap((field) => fieldProblems(field, relation)),
     ],
   };

@@ -1,12 +1,13 @@
 import { readFileSync } from "node:fs";
 import { ApplicationPod } from "../e2e/support/application-pod.ts";
 import { eventually } from "../e2e/support/eventually.ts";
+import { kubectl } from "../e2e/support/kubernetes.ts";
 import { launch } from "../e2e/support/launcher.ts";
 import { primary, sql as sqlAt } from "../e2e/support/postgresql.ts";
 import { containerProcess } from "../e2e/support/processes.ts";
-import { activeWorker, declareShop, removeShop, runExample } from "../e2e/support/search.ts";
+import { activeWorker, declareMore, declareShop, removeShop, runExample } from "../e2e/support/search.ts";
 import { configure } from "../e2e/support/stack.ts";
-import { median, noneOf, throughput, timesAsLong, type Measurement } from "./measure.ts";
+import { median, noneOf, seconds, throughput, timesAsLong, type Measurement } from "./measure.ts";
 
 const sizes = { small: 10_000, large: 1_000_000, category: 100_000 };
 const sql = (statements: string) => sqlAt(primary, statements);
@@ -53,7 +54,38 @@ function latency(name: string, { delays, rate }: { delays: number[]; rate: numbe
   return { name: `search: commit to searchable, median, ${name}`, measured, limit: "1 s", ratio: middle };
 }
 
-/** The shop of docs/search.md: delay of changes, speed and memory of a rebuild. */
+const notes = Array.from({ length: 49 }, (_, n) => `notes${n}`);
+const forNotes = (statement: (table: string) => string) =>
+  sql(notes.map((name) => statement(`sale.${name}`)).join(";"));
+
+/** The delay of products beside 49 further collections, and the time until all of these follow again after a takeover. */
+async function fifty(): Promise<Measurement[]> {
+  const count = String(notes.length);
+  const delay = async () => median((await ask<{ delays: number[] }>("delays", "20", count)).delays);
+  await forNotes(
+    (table) =>
+      `set role nx_seller_operator; create table ${table} (id int primary key, title text); insert into ${table} values (1, 'first')`,
+  );
+  // Until Kafka has made their topics.
+  await delay();
+  const alone = await delay();
+  const fields = [{ name: "title", type: "string" }];
+  await declareMore(Object.fromEntries(notes.map((name) => [name, { documents: `sale.${name}`, fields }])));
+  await eventually(() => launch(["search"]), { timeout: 600, interval: 3 });
+  const together = await delay();
+
+  const { namespace, name } = await activeWorker(sql);
+  const start = performance.now();
+  await kubectl(["delete", "pod", "--namespace", namespace, name]);
+  await forNotes((table) => `update ${table} set title = 'last'`);
+  await ask("notes", count, "last");
+  return [
+    timesAsLong("search: commit to searchable, median, 50 collections vs. one", together, 2, alone),
+    seconds("search: takeover of 50 collections", (performance.now() - start) / 1000, 15),
+  ];
+}
+
+/** The shop of docs/search.md: delay of changes, speed and memory of a rebuild, and the cost of many collections. */
 export async function search(): Promise<Measurement[]> {
   await configure("typesense.resources.limits.memory", "4Gi");
   await declareShop();
@@ -103,8 +135,10 @@ export async function search(): Promise<Measurement[]> {
       },
       timesAsLong("search: comparison vs. rebuild", compared, 3, large.seconds),
       noneOf("search: rows without a document", sizes.large - plain.documents, sizes.large),
+      ...(await fifty()),
     ];
   } finally {
     await removeShop(sql);
+    await forNotes((table) => `drop table if exists ${table}`);
   }
 }

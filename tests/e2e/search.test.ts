@@ -52,6 +52,16 @@ test("a declared collection waits for its migration, and a second preview shows 
   expect(await planned()).toEqual([]);
 });
 
+test("the example of docs/search.md finds its product while sale.product_tags has never had a row", async () => {
+  const { printed, expected } = await runExample((page) =>
+    page.replace(/^.*manager\.insert\("product_tags".*\n/m, "").replaceAll('["brass"]', "[]"),
+  );
+  expect(printed).toEqual(expected);
+  await sql(`delete from sale.products; delete from public.categories;
+             alter sequence sale.products_id_seq restart; alter sequence public.categories_id_seq restart`);
+  await isEqual();
+});
+
 test("the example of docs/search.md prints what the page says, and `npm run status` has the collection", async () => {
   const { printed, expected } = await runExample();
   expect(printed).toEqual(expected);
@@ -134,6 +144,37 @@ test("a rebuild and going back fail no search, and keep synonyms", async () => {
     code: 2,
     stdout: 'No collection "product" is declared. Declared: products\n',
   });
+});
+
+test("a migration that adds a column, fills it and replaces the view commits under writes, and the status names its lock", async () => {
+  const searches = keepOn("search");
+  await sql(
+    "insert into sale.products (id, title, price) values (1000, 'kite', 1); insert into sale.product_tags values (1000, 'paper')",
+  );
+  // It goes on when the test has seen the workers wait.
+  const migration = sql(`set role nx_seller_operator; begin;
+    alter table sale.products add column color text;
+    update sale.products set color = 'red';
+    do $$ begin while not exists (select from sale.product_tags where tag = 'seen') loop perform pg_sleep(0.2); end loop; end $$;
+    create or replace view sale.product_documents as
+      select p.id, p.title, p.price, c.name as category, array(select tag from sale.product_tags where product_id = p.id order by tag) as tags,
+             coalesce(p.color, 'none') as color
+        from sale.products p left join public.categories c on c.id = p.category_id where p.is_listed;
+    commit`);
+  const writes = eventually(async () => {
+    await sql("update sale.product_tags set tag = tag || 'x' where product_id = 1000");
+    expect((await tryLaunch(["search"])).stdout).toMatch(
+      /waiting for a lock on sale.products, which process \d+ holds/,
+    );
+  }).finally(() => sql("update sale.product_tags set tag = 'seen' where product_id = 1000"));
+  await Promise.all([migration, writes]);
+  await isEqual();
+  expect(await typesense("GET", "/collections/products/documents/1000")).toMatchObject({
+    color: "red",
+    tags: ["seen"],
+  });
+  await searches.stop();
+  expect(searches.lines.filter(({ found }) => !found)).toEqual([]);
 });
 
 test("a truncate, and rows deleted while the slot was lost, leave no old document", async () => {

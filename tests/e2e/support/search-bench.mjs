@@ -1,5 +1,7 @@
 // Measures the shop of docs/search.md from a pod of nx-backend. Prints one line of JSON.
-//   delays SECONDS   commits 200 changes a second, and searches for every 50th: {delays, rate}
+//   delays SECONDS [NOTES]   commits 200 changes a second, and searches for every 50th: {delays, rate}. 20 more a second go to
+//                    so many tables of notes
+//   notes COUNT TITLE   waits until each collection of notes has this title
 //   import           imports the collection's documents into a new one, in a single request: {seconds, documents}
 //   count FILTER     the number of documents
 import { createReadStream, createWriteStream } from "node:fs";
@@ -17,7 +19,7 @@ const typesense = new Client({
 const products = typesense.collections("products");
 const found = async (query) => (await products.documents().search({ query_by: "title", per_page: 1, ...query })).found;
 
-async function delays(seconds) {
+async function delays(seconds, notes) {
   const database = new pg.Pool({
     host: env("POSTGRES_HOST"),
     port: Number(env("POSTGRES_PORT")),
@@ -41,10 +43,19 @@ async function delays(seconds) {
     const early = start + 5 * n - performance.now();
     if (early > 0) await pause(early);
     changes.push(change(n));
+    if (notes && n % 10 === 0)
+      void database.query(`update sale.notes${(n / 10) % notes} set title = $1`, [`${run}x${n}`]);
   }
   const done = await Promise.all(changes);
   const lasted = (Math.max(...done.map(({ committed }) => committed)) - start) / 1000;
   return { delays: done.flatMap(({ delay }) => delay ?? []), rate: done.length / lasted };
+}
+
+async function notes(count, title) {
+  for (let n = 0; n < count; n++) {
+    while ((await typesense.collections(`notes${n}`).documents("1").retrieve()).title !== title) await pause(50);
+  }
+  return {};
 }
 
 async function plainImport() {
@@ -57,8 +68,8 @@ async function plainImport() {
   return { seconds, documents: (await typesense.collections(name).delete()).num_documents };
 }
 
-const [command, argument] = process.argv.slice(2);
+const [command, ...args] = process.argv.slice(2);
 const count = (filter_by) => found({ q: "*", filter_by });
-process.stdout.write(JSON.stringify(await { delays, import: plainImport, count }[command](argument)), () =>
+process.stdout.write(JSON.stringify(await { delays, notes, import: plainImport, count }[command](...args)), () =>
   process.exit(0),
 );

@@ -3,6 +3,7 @@
 //   search STOP    searches the alias until then: {found}, {failed, error}
 //   differences    the ids in which collection and view differ, and the number of rows
 //   expire STATEMENT   runs it, and deletes all events of the products once its own has arrived
+//   clear          deletes the workers' collections and their aliases
 //   request METHOD PATH [BODY]   asks Typesense
 import { existsSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
@@ -115,10 +116,22 @@ async function expire(statement) {
   print({});
 }
 
+async function clear() {
+  const typesense = new Client({ nodes: [{ url }], apiKey: env("API_KEY"), connectionTimeoutSeconds: 100 });
+  const ours = /^nx_search_state$|_nx_\d+$/;
+  for (const { name, collection_name } of (await typesense.aliases().retrieve()).aliases) {
+    if (ours.test(collection_name)) await typesense.aliases(name).delete();
+  }
+  for (const { name } of await typesense.collections().retrieve()) {
+    if (ours.test(name)) await typesense.collections(name).delete();
+  }
+  print({});
+}
+
 async function request(method, path, body) {
   print(await (await fetch(url + path, { method, body, headers: { "x-typesense-api-key": env("API_KEY") } })).json());
 }
 
 const [command, ...args] = process.argv.slice(2);
-await { change, search, differences, expire, request }[command](...args);
+await { change, search, differences, expire, clear, request }[command](...args);
 process.stdout.write("", () => process.exit(0));

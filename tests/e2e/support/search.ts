@@ -1,14 +1,15 @@
 /** The shop of docs/search.md on the tests' cluster. */
 import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { parse, parseDocument, type Document } from "yaml";
 import { ApplicationPod } from "./application-pod.ts";
 import { examplesIn } from "./clients-page.ts";
+import { succeed } from "./command.ts";
 import { eventually } from "./eventually.ts";
 import { kubectl, list, type Named, type Pod } from "./kubernetes.ts";
 import { launch } from "./launcher.ts";
 import { session } from "./session.ts";
-import { pulumi } from "./stack.ts";
+import { pulumi, pulumiCommand } from "./stack.ts";
 
 const page = readFileSync(join(import.meta.dirname, "../../../docs/search.md"), "utf8");
 const section = "bana-data-layer:search";
@@ -27,6 +28,24 @@ function changeConfiguration(change: (config: Document) => void): void {
   writeFileSync(session().configFile, String(config));
 }
 
+/** Plain `pulumi up` of somebody with several clusters: `KUBECONFIG` is a list. */
+async function up(): Promise<void> {
+  const other = join(session().stateDir, "other-kubeconfig");
+  writeFileSync(other, "apiVersion: v1\nkind: Config\n");
+  const { command, args, options } = pulumiCommand(["up", "--yes"]);
+  const KUBECONFIG = [other, session().cluster.kubeconfig].join(delimiter);
+  await succeed(command, args, { ...options, env: { ...options.env, KUBECONFIG } });
+}
+
+/** Deploys the stack with further collections. */
+export async function declareMore(collections: Readonly<Record<string, object>>): Promise<void> {
+  changeConfiguration((config) => {
+    for (const [name, each] of Object.entries(collections))
+      config.setIn(["config", section, "collections", name], config.createNode(each));
+  });
+  await pulumi("up", "--yes", "--skip-preview");
+}
+
 /** Deploys the stack with the page's settings, and starts the shop's pod. */
 export async function declareShop(): Promise<void> {
   const settings = parse(/^```yaml\n(.*?)^```/ms.exec(page)?.[1] ?? "") as Record<string, unknown>;
@@ -37,12 +56,12 @@ export async function declareShop(): Promise<void> {
     config.setIn([...pooler, "defaultPoolSize"], 16);
     config.setIn(["config", section, "resources", "requests", "cpu"], "1m");
   });
-  await Promise.all([pulumi("up", "--yes", "--skip-preview"), pod.start()]);
+  await Promise.all([up(), pod.start()]);
 }
 
 /** Runs the page's files in the shop's pod. Resolves with what they print, and with what the page says they do. */
-export async function runExample(): Promise<{ printed: unknown; expected: unknown }> {
-  const examples = examplesIn(page);
+export async function runExample(edit = (text: string) => text): Promise<{ printed: unknown; expected: unknown }> {
+  const examples = examplesIn(edit(page));
   const runner = new ApplicationPod("shop", "clients-page.mjs");
   const printed: unknown = JSON.parse(await runner.run(["run", JSON.stringify([examples])], { timeout: 120 }));
   const expected = examples.flatMap(({ file, expected }) =>
@@ -59,10 +78,7 @@ export async function removeShop(sql: Sql): Promise<void> {
   });
   await pulumi("up", "--yes", "--skip-preview");
   await sql("drop table if exists sale.product_tags, sale.products, public.categories, public.shop_migrations cascade");
-  for (const alias of ["products", "brands"]) await typesense("DELETE", `/aliases/${alias}`);
-  for (const { name } of await typesense<{ name: string }[]>("GET", "/collections")) {
-    if (/^(products_|brands_)?nx_/.test(name)) await typesense("DELETE", `/collections/${name}`);
-  }
+  await ask("clear");
   await pod.remove();
 }
 

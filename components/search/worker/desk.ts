@@ -98,12 +98,16 @@ export class Desk {
     );
   }
 
-  /** The open requests, which nobody else gets then. */
-  async takeRequests(): Promise<{ collection: string; request: Request }[]> {
+  /**
+   * The open requests, which nobody else gets then.
+   * @param waiting collections that cannot answer now: their requests stay, and can be withdrawn
+   */
+  async takeRequests(waiting: readonly string[] = []): Promise<{ collection: string; request: Request }[]> {
     const { rows } = await this.#client.query<{ collection: string; request: Request }>(
       `update debezium.search_report taken set request = null
-         from (select collection, request from debezium.search_report where request is not null for update) asked
+         from (select collection, request from debezium.search_report where request is not null and collection <> all ($1) for update) asked
         where taken.collection = asked.collection returning asked.*`,
+      [waiting],
     );
     return rows;
   }

@@ -12,6 +12,7 @@ const pauses = { waiting: 20, queued: 100, idle: 1000, least: 20, failed: 2000 }
 export class Runner {
   readonly #args: CollectionArgs;
   #collection: Collection | undefined;
+  #parts: Parts | undefined;
   #last: Report;
   #failure: string | undefined;
   #request: Request | undefined;
@@ -31,6 +32,11 @@ export class Runner {
     return { ...this.#last, problems, isFailing: this.#failure !== undefined, answer: this.#answer };
   }
 
+  /** For a lock in the database. */
+  get isWaiting(): boolean {
+    return this.#parts?.source.waitsFor !== undefined;
+  }
+
   ask(request: Request): void {
     this.#request = request;
     this.wake();
@@ -43,6 +49,7 @@ export class Runner {
 
   /** @throws Uncertain if the worker must stop */
   async run(parts: Parts, stopped: AbortSignal): Promise<void> {
+    this.#parts = parts;
     while (!stopped.aborted) {
       try {
         const collection = (this.#collection = await Collection.open(parts, this.#args));

@@ -115,7 +115,8 @@ export class Worker {
         if (primary.longest >= checkEvery) await desk.giveWay();
       }
       await desk.post(new Map([...runners].map(([name, runner]) => [name, runner.report()])));
-      for (const { collection, request } of await desk.takeRequests()) runners.get(collection)?.ask(request);
+      const waiting = [...runners].flatMap(([name, { isWaiting }]) => (isWaiting ? name : []));
+      for (const { collection, request } of await desk.takeRequests(waiting)) runners.get(collection)?.ask(request);
       this.posted = await desk.read();
       this.#lastFailure = "";
     }

@@ -265,6 +265,7 @@ describe("the login", () => {
     const [first, second] = [await open(), await open()];
     expect([await first.tryLock(), await second.tryLock()]).toEqual([true, false]);
     await second.request("products", { id: "a", command: "rebuild" });
+    expect(await first.takeRequests(["products"])).toEqual([]);
     expect([await first.takeRequests(), await first.takeRequests()]).toEqual([
       [{ collection: "products", request: { id: "a", command: "rebuild" } }],
       [],

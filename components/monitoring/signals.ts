@@ -180,6 +180,7 @@ export const search = {
   behind: ofCollections("behind_seconds"),
   heartbeatAge: ofCollections("heartbeat_age_seconds"),
   problems: ofCollections("problems"),
+  missed: ofCollections("missed_documents"),
 };
 
 const available = `kubelet_volume_stats_available_bytes{${ours}}`;

@@ -19,6 +19,7 @@ import {
   ours,
   postgresql,
   redis,
+  search,
   typesense,
   volumes,
 } from "../../components/monitoring/signals.ts";
@@ -176,7 +177,12 @@ export const panels = {
   },
   typesense: {
     health: [{ title: "Healthy", expr: typesense.healthy, unit: yesOrNo, red: { below: 1 } }],
-    series: [{ title: "Time of an answer", expr: typesense.seconds, unit: "s", legend: "health check" }],
+    series: [
+      { title: "Time of an answer", expr: typesense.seconds, unit: "s", legend: "health check" },
+      { title: "Search behind the database", expr: search.behind, unit: "s", legend: "{{collection}}" },
+      { title: "Search problems", expr: search.problems, legend: "{{collection}}" },
+      { title: "Search documents that events have missed", expr: search.missed, legend: "{{collection}}" },
+    ],
   },
 } as const satisfies Readonly<
   Record<string, { readonly health: readonly Health[]; readonly series: readonly Shown[] }>

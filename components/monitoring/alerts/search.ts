@@ -20,7 +20,7 @@ const alerts: readonly Alert[] = [
   },
   {
     name: "BanaSearchIncomplete",
-    summary: "The collection {{ $labels.collection }} cannot be built, or lacks rows that are refused",
+    summary: "The collection {{ $labels.collection }} cannot be built, misses changes, or lacks rows that are refused",
     expr: `${signals.problems} > 0`,
     for: "15m",
     severity: "warning",

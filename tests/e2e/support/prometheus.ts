@@ -42,7 +42,10 @@ const absent = /^kubelet_volume_stats_|^redis_errors_total$|^kube_job_|^kafka_co
 /** The metrics that have no series, of those that these expressions and the dashboards name. */
 export async function withoutSeries(expressions: readonly string[]): Promise<readonly string[]> {
   const shown = Object.values(panels).flatMap(({ health, series }): readonly Shown[] => [...health, ...series]);
-  const all = [...expressions, ...shown.map(({ expr }) => expr)];
+  // Only a stack with collections has the alerts and the metrics of search.
+  const isOfSearch = (expr: string) => expr.includes("bana_search_");
+  const drawn = shown.map(({ expr }) => expr).filter((expr) => !isOfSearch(expr) || expressions.some(isOfSearch));
+  const all = [...expressions, ...drawn];
   const named = all.flatMap((expr) =>
     [...expr.matchAll(/\b([a-z][a-z0-9]*_[a-z0-9_]+)\{/g)].map(([, name = ""]) => name),
   );

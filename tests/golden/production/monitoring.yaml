@@ -57,7 +57,7 @@ ConfigMap nx-internal/nx-dashboard-redis (not in staging):
 ConfigMap nx-internal/nx-dashboard-typesense (not in staging):
   apiVersion: v1
   data:
-    typesense.json: components/monitoring/dashboards/typesense.json 8a5ea5b35712
+    typesense.json: components/monitoring/dashboards/typesense.json cb57fd469754
   kind: ConfigMap
   metadata:
     annotations:

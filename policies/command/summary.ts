@@ -21,7 +21,7 @@ export interface Section {
 export function summaryOf({ findings, accepted, exempted, repaired, unused }: Analysis): Summary {
   const [mandatory, advisory] = countsOf(findings);
   const byControl = ranked(findings, ({ control }) => control);
-  const byNamespace = ranked(findings, ({ namespace }) => namespace ?? "(none)");
+  const byNamespace = ranked(findings, ({ namespace }) => namespace || "(none)");
   const sections = [
     ...byControl.flatMap(([title, group]) =>
       ranked(group, ({ fix = "" }) => fix).map(([fix, same]) => ({ title, fix, items: same.flatMap(linesOf) })),

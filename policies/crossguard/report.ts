@@ -201,8 +201,8 @@ export class Reporter<T extends Settings = Settings> {
   }
 }
 
-/** The namespace whose level applies to an object: for a Namespace, itself. */
+/** The namespace whose level applies to an object: for a Namespace, itself; empty, which `*` matches, if it has none. */
 function namespaceOf({ kind, name, namespace }: Subject): string | undefined {
   if (kind === "Namespace") return name;
-  return isClusterScoped(kind) ? undefined : namespace;
+  return isClusterScoped(kind) ? "" : namespace;
 }

@@ -116,9 +116,11 @@ export function settingFor<T>(
   byPattern: Readonly<Record<string, T>> = {},
   namespace: string | undefined,
 ): T | undefined {
-  if (namespace !== undefined && Object.hasOwn(byPattern, namespace)) return byPattern[namespace];
+  // An unknown namespace has a certain entry only if all namespaces have the same.
+  if (namespace === undefined) return Object.keys(byPattern).length === 1 ? byPattern["*"] : undefined;
+  if (Object.hasOwn(byPattern, namespace)) return byPattern[namespace];
   const fitting = Object.keys(byPattern)
-    .filter((key) => namespace !== undefined && matches(key, namespace))
+    .filter((key) => matches(key, namespace))
     .sort((a, b) => b.length - a.length || (a < b ? -1 : 1));
   return fitting[0] === undefined ? undefined : byPattern[fitting[0]];
 }

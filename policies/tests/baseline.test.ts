@@ -82,6 +82,11 @@ test("a repair in part is named, and the rest stays accepted", async () => {
   ]);
 });
 
+test("closing one port of an accepted rule is a repair, not a new finding", async () => {
+  const open = (...ports: number[]) => [policy("shop", "open", { ingress: [{ ports: tcp(...ports) }] })];
+  expect(await verdicts(open(80), await adopted(open(22, 80)))).toEqual([accepts, containing("Repaired")]);
+});
+
 test("any stack passes with its baseline, in any order, and has Kubernetes' verdicts without it", async () => {
   await fc.assert(
     fc.asyncProperty(arbitraryStack, arbitraryPodSpec, async (others, spec) => {

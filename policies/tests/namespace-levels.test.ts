@@ -1,5 +1,6 @@
 import { packPolicies } from "../policies.ts";
 import { inShop, just, podWith, usePack } from "./checking.ts";
+import { unknownText } from "./engine.ts";
 import { denyAll, namespace, service, workload } from "./network-support.ts";
 import { resource, type Json } from "./support.ts";
 
@@ -31,6 +32,13 @@ test.each(packPolicies().map(({ name }) => name))("%s takes the level of the obj
   expect(await levels({ "sh*": "advisory" })).toEqual(["advisory"]);
   expect(await levels({ "shop*": "advisory", shop: "mandatory" })).toEqual(["mandatory"]);
   expect(await levels({ shop: { enforcementLevel: "disabled" } })).toEqual([]);
+});
+
+test("an unknown namespace takes a level only if all namespaces have it", async () => {
+  const somewhere = [workload(unknownText, "web", { spec: bare })];
+  const verdictsWith = (namespaces: Json) => verdicts(somewhere, just("image-tag", { namespaces }));
+  expect(await verdictsWith({ "*": "advisory" })).toEqual(["advisory image-tag"]);
+  expect(await verdictsWith({ "*": "disabled", shop: "mandatory" })).toEqual(["mandatory image-tag"]);
 });
 
 test("a webhook takes the level of its Service's namespace", async () => {

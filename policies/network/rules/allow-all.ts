@@ -22,10 +22,13 @@ export const allowAll: NetworkRule = {
         const whom = isAllowed ? undefined : everyone(applied, settings);
         if (whom === undefined) continue;
         const what = direction === "ingress" ? "allows connections from" : "allows connections to";
+        // One value for each port, so that the others stay accepted when one is closed.
+        const parts = rule.ports?.map((port) => ({ ...rule, ports: [port] })) ?? [rule];
+        const values = parts.map((part) => showRule({ ...applied, rule: part }));
         yield {
           subject: policy.object,
           message: `${title(policy.object)} ${what} ${whom}.`,
-          values: [showRule(applied)],
+          values,
         };
       }
     }
@@ -45,7 +48,7 @@ export const allPorts: NetworkRule = {
         yield {
           subject: policy.object,
           message: `${title(policy.object)} opens every port for ${direction} (${open}).`,
-          values: [showRule({ policy, direction, rule })],
+          values: rule.peers.map((peer) => showRule({ policy, direction, rule: { ...rule, peers: [peer] } })),
         };
       }
     }

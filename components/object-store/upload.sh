@@ -18,9 +18,10 @@ now=$(date +%s)
 name=$(date -u -d "@$now" +%Y%m%dT%H%M%SZ)
 oldest=$(date -u -d "@$((now - RETENTION * 86400))" +%Y%m%dT%H%M%SZ)
 # With a slash at the end, rclone does not ask first whether a folder is a file.
-rclone copy "$BACKUP" "store:$DIRECTORY/$name/"
-# Last: a backup without it is not whole.
-echo "$name" | rclone rcat "store:$DIRECTORY/$name/complete"
+rclone copy --exclude /complete "$BACKUP" "store:$DIRECTORY/$name/"
+# Last: a backup without it is not whole. From a file: a stream gets no Content-MD5, which a bucket with Object Lock demands.
+echo "$name" >"$BACKUP/complete"
+rclone copy --include /complete "$BACKUP" "store:$DIRECTORY/$name/"
 echo "backup $name is in the store"
 echo "$name" >"$RESULT"
 rm -rf "${BACKUP:?}"/*

@@ -18,7 +18,7 @@ ConfigMap nx-broker/nx-redis-backup (not in staging):
     list.sh: components/object-store/list.sh 420ccd413642
     move-slots.lua: components/redis/backup/move-slots.lua 5b7b4ab93f4b
     restore.sh: components/redis/backup/restore.sh 615d37c80897
-    upload.sh: components/object-store/upload.sh cb5656a7ec19
+    upload.sh: components/object-store/upload.sh 474fcd648b24
   kind: ConfigMap
   metadata:
     labels:

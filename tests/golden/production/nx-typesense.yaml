@@ -27,7 +27,7 @@ ConfigMap nx-search/nx-typesense-backup (not in staging):
     request.sh: components/typesense/backup/request.sh 63e1794c83bb
     restore.sh: components/typesense/backup/restore.sh b14bf029c280
     snapshot.sh: components/typesense/backup/snapshot.sh cb62b8074640
-    upload.sh: components/object-store/upload.sh cb5656a7ec19
+    upload.sh: components/object-store/upload.sh 474fcd648b24
   kind: ConfigMap
   metadata:
     labels:

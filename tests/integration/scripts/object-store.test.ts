@@ -102,8 +102,9 @@ test("a bucket that encrypts with KMS by default, and so has no MD5 sums as ETag
   await once(kms.listen(0, "127.0.0.1").unref(), "listening");
   const variables = {
     RCLONE_CONFIG_STORE_ENDPOINT: `http://127.0.0.1:${(kms.address() as AddressInfo).port}`,
-    // rclone checks the ETags of multipart uploads only with this provider.
+    // rclone checks the ETags of multipart uploads only with this provider, which cannot sign a stream over plain HTTP.
     RCLONE_CONFIG_STORE_PROVIDER: "AWS",
+    RCLONE_CONFIG_STORE_USE_UNSIGNED_PAYLOAD: "true",
     RCLONE_CONFIG_STORE_UPLOAD_CUTOFF: "1k",
   };
   const content = "multipart ".repeat(200);

@@ -129,6 +129,7 @@ export class ObjectStore {
     const digest = createHash("sha256").update(content).digest("hex");
     writeFileSync(path.join(this.path("backup"), "SHA256SUMS"), `${digest}  ./file\n`);
     const ended = await this.script("upload.sh", { RETENTION: "30", ...variables });
+    if (ended.code !== 0) throw new Error(ended.output);
     return { ...ended, result: readFileSync(this.path("result"), "utf8") };
   }
 

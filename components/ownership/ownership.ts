@@ -3,6 +3,7 @@ import * as random from "@pulumi/random";
 import { openClusterApi, type ClusterApi, type ObjectReference } from "../cluster/api.ts";
 import { Gate } from "../contract/gate.ts";
 import { keepValues } from "./adoption.ts";
+import { refusalOfDifferences } from "./hand-made/comparison/comparison.ts";
 import { refusalOfSelectors } from "./hand-made/labels.ts";
 import { isPreparation } from "./takeover-plan.ts";
 import { clusterId, type LiveLayer } from "./live-layer.ts";
@@ -106,7 +107,8 @@ export class Ownership {
         refusalOfNewState(found, objects, this.#mayTakeOver) ??
         (await refusalOfSelectors(api, serversOf(existing))) ??
         refusalOfSizes(existing) ??
-        (found.former && refusalOfPasswords(found.former, this.#passwords));
+        (found.former && refusalOfPasswords(found.former, this.#passwords)) ??
+        (found.former?.handMade && (await refusalOfDifferences(api, this.#planned)));
       if (refusal === undefined && found.former && objects.length > 0) {
         await beginTakeover(api, existing, found.former.handMade);
       }

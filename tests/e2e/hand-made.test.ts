@@ -11,14 +11,12 @@ import {
   startWriting,
   written,
 } from "./support/application.ts";
-import { destroyCompletely } from "./support/destroyed.ts";
 import { eventually } from "./support/eventually.ts";
 import { exec, find, get, kubectl, type KubernetesObject, list } from "./support/kubernetes.ts";
 import { commandsOf, splitAt } from "./support/page.ts";
 import { primary, sql } from "./support/postgresql.ts";
 import { killTree } from "./support/processes.ts";
 import { session } from "./support/session.ts";
-import { state } from "./support/stack.ts";
 import { User } from "./support/user.ts";
 
 const layer = join(import.meta.dirname, "hand-made");
@@ -67,9 +65,42 @@ async function usersAndSlots(): Promise<{ readonly users: readonly string[]; rea
   };
 }
 
+/** Fails unless the tool in namespace `reports` reaches the primary through its own Service and policy. */
+const reportsConnect = () =>
+  exec({ namespace: "reports", name: "reports-0" }, [
+    "pg_isready",
+    "--host=for-reports.nx-persistent",
+    "--username=any",
+    "--timeout=15",
+  ]);
+
+/** Keeps what the layer has beyond the specification, in the ways that the refusal names. Gives up only the sidecar. */
+async function settleDifferences(): Promise<void> {
+  const { code, stdout } = await user.try("pulumi up --skip-preview");
+  expect(code).not.toBe(0);
+  expect(stdout.match(/(?<=^ +- )[^:\n]+/gm)).toEqual(
+    expect.arrayContaining([
+      "container send-wal",
+      "ingress from pods in reports on port 5432",
+      "parameter archive_command",
+      "parameter archive_mode",
+      "parameter work_mem",
+      "pods of nx-postgresql-primary",
+    ]),
+  );
+  expect(await find("secret", { namespace: "nx-persistent", name: "nx-data-layer-before" })).toBeUndefined();
+  await user.type(...new Set(stdout.match(/(?<=(Keep it with|running pods:|select by them:) `)[^`]+/g)));
+  await user.type(...commandsOf("docs/existing-layer.md", "Keep a connection"));
+  await sql(primary, "alter system set archive_mode = on");
+  await sql(primary, "alter system set archive_command = '/bin/true'");
+  await reportsConnect();
+  const left = [...new Set((await user.try("pulumi preview")).stdout.match(/kubectl annotate [^`]+/g))];
+  expect(left).toEqual([expect.stringMatching(/=container send-wal'$/)]);
+  await user.type(...left);
+}
+
 beforeAll(async () => {
-  if ((await state()).resources.length > 0) await destroyCompletely();
-  await kubectl(["apply", "--kustomize", layer]);
+  await kubectl(["apply", "--kustomize", `${layer}-extended`]);
   user = new User();
   await user.checkOut();
   user.copySettings("staging");
@@ -82,6 +113,7 @@ afterAll(async () => {
   await removeApplication();
   await kubectl(["label", "nodes", "--all", "node.kubernetes.io/pool-"]);
   await kubectl(["delete", "--filename", join(layer, "namespaces.yaml")]);
+  await kubectl(["delete", "namespace", "reports"]);
   user.remove();
 });
 
@@ -97,6 +129,7 @@ test("a layer that somebody made by hand is taken over under running application
   const larger = await user.try(...prepare);
   expect(larger.stdout).toContain("data-nx-kafka-0 has 10Gi");
   await user.type(...new Set(larger.stdout.match(/pulumi config set --path \S+ \d+Gi/g)));
+  await settleDifferences();
   expect(await user.type(...prepare)).toContain("restarted  StatefulSet nx-broker/nx-kafka");
   expect(await kept()).toEqual(before);
 
@@ -119,6 +152,8 @@ test("a layer that somebody made by hand is taken over under running application
   expect(await missing(writing.acknowledged)).toEqual(none);
   expect(await kept()).toMatchObject(before);
   expect(await usersAndSlots()).toEqual({ users: ["nx.debezium", "nx.staging", "reports"], slots: ["nx_debezium"] });
+  await reportsConnect();
+  expect([await sql(primary, "show archive_mode"), await sql(primary, "show work_mem")]).toEqual(["on", "12MB"]);
   await user.type("pulumi preview --expect-no-changes");
 });
 

@@ -3,6 +3,7 @@ import { withLabels, type ClusterApi, type ObjectReference } from "../../cluster
 import { NoAnswer, type Place } from "../../cluster/exec.ts";
 import { describePlaces, findPasswords, usedPassword } from "../passwords.ts";
 import { ForeignDataLayer } from "../refusal.ts";
+import { listConnectors, type Connectors } from "./connectors.ts";
 import type { HandMade } from "./facts.ts";
 import { checkPrimary } from "./postgresql.ts";
 import { foreignServers, placeIn, type Server } from "./servers.ts";
@@ -149,18 +150,12 @@ async function usersOf(kafka: Server, look: Look, application: string): Promise<
   );
 }
 
-interface Connectors {
-  readonly [name: string]: { readonly info: { readonly config: Readonly<Record<string, string>> } };
-}
-
 /** The replication slots of all connectors. */
 async function slotsOf(debezium: Server, api: ClusterApi, look: Look): Promise<readonly string[]> {
   const query = `${withLabels(debezium.spec.selector.matchLabels)}&fieldSelector=status.phase%3DRunning`;
   const [pod] = await api.pods<ObjectReference>(debezium.metadata.namespace, query);
   if (pod === undefined) throw new Error("none of its pods runs, and only they know the replication slots");
-  const url = "http://localhost:8083/connectors?expand=info";
-  const request = ["curl", "--silent", "--fail", "--max-time", "20", url];
-  const answer = await look(placeIn(debezium, pod.metadata.name), "list its connectors", ...request);
+  const answer = await look(placeIn(debezium, pod.metadata.name), "list its connectors", ...listConnectors);
   const connectors = JSON.parse(answer) as Connectors;
   return Object.values(connectors)
     .filter(({ info }) => info.config["connector.class"]?.includes("PostgresConnector"))

@@ -100,7 +100,9 @@ export class Ownership {
     return hook("refuse-layer-of-another-state", async () => {
       this.#isNewState = true;
       const { found, api } = this.#args;
-      const pairs = this.#planned.map(async (wanted) => ({ wanted, live: await found.read(wanted) }));
+      // An ordinary preview passes over what its user may not read. That of a hand-made layer must not.
+      const reader: Pick<LiveLayer, "read"> = found.former?.handMade ? api : found;
+      const pairs = this.#planned.map(async (wanted) => ({ wanted, live: await reader.read(wanted) }));
       const existing = (await Promise.all(pairs)).flatMap(({ wanted, live }) => (live ? [{ wanted, live }] : []));
       const objects = existing.map(({ live }) => live).filter((live) => !isPreparation(live));
       const refusal =

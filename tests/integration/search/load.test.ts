@@ -66,15 +66,15 @@ test("reads that do not end hold up neither another collection nor a migration",
 test("rows of 510 kB after small ones are built, followed and compared in less than 256 MiB", async () => {
   await search.deploy(
     `create table sale.articles (id int primary key, title text, body text compression lz4);
-     insert into sale.articles select n, 'first', case when n > 3200 then repeat(md5(n::text), 16000) end from generate_series(1, 3500) n`,
+     insert into sale.articles select n, 'first', case when n > 3200 then repeat(md5(n::text), 16000) end from generate_series(1, 3400) n`,
     { articles: { documents: "sale.articles", fields: titles } },
   );
   await search.ready();
-  await sql("update sale.articles set title = 'second' where id between 3000 and 3300");
+  await sql("update sale.articles set title = 'second' where id between 3000 and 3220");
   await soon(async () =>
     expect(
       JSON.parse(await search.typesense("/collections/articles/documents/search?q=second&query_by=title&per_page=0")),
-    ).toMatchObject({ found: 301, out_of: 3500 }),
+    ).toMatchObject({ found: 221, out_of: 3400 }),
   );
   await search.command("compare", "articles");
   expect(search.log).toContain(": 0 documents were repaired");

@@ -71,6 +71,8 @@ async function main(args: readonly string[]): Promise<number> {
   if (context === undefined ? stack !== undefined : positionals.join() !== "e2e" || keep)
     throw new UsageError("On a cluster of your own, the command is: npm test -- e2e --context NAME [--stack STACK]");
 
+  // Hundreds of tests start Node with the same modules.
+  process.env["NODE_COMPILE_CACHE"] ??= join(cacheDirectory(), "node-compile-cache");
   mkdirSync(logs, { recursive: true });
   const report = screenReporter(logs);
   const onClusters =

@@ -1,5 +1,5 @@
 # Pull request: previews every stack, with the policy pack as mandatory, and posts the preview as a comment.
-# When the workflow Test has passed on main: updates the same stacks, production last, each after its environment's approval.
+# Push to main: runs the tests, then updates the same stacks, production last, each after its environment's approval.
 # Every night: detects drift, that is changes to the clusters outside Pulumi.
 #
 # Each stack needs three environments: STACK (its required reviewers approve the update), preview-STACK and drift-STACK. Each has
@@ -8,9 +8,7 @@
 name: Pulumi
 on:
   pull_request:
-  workflow_run:
-    workflows: [Test]
-    types: [completed]
+  push:
     branches: [main]
   schedule:
     - cron: "17 2 * * *"
@@ -20,10 +18,6 @@ permissions:
 jobs:
   # Every stack that has a configuration file, except those of the embedded cluster.
   stacks:
-    # An update needs passed tests of a push, and of the commit that is checked out: the head of main.
-    if: >-
-      github.event_name != 'workflow_run' || (github.event.workflow_run.conclusion == 'success' &&
-      github.event.workflow_run.event == 'push' && github.event.workflow_run.head_sha == github.sha)
     runs-on: ubuntu-latest
     outputs:
       names: ${{ steps.list.outputs.names }}
@@ -68,9 +62,13 @@ jobs:
           comment-on-pr: true
           edit-pr-comment: true
 
+  test:
+    if: github.event_name == 'push'
+    uses: ./.github/workflows/test.yaml
+
   up:
-    if: github.event_name == 'workflow_run' && needs.stacks.outputs.before-production != '[]'
-    needs: stacks
+    if: needs.stacks.outputs.before-production != '[]'
+    needs: [stacks, test]
     runs-on: ubuntu-latest
     environment: ${{ matrix.stack }}
     # One update of a stack at a time; a running update is never cancelled.
@@ -112,9 +110,9 @@ jobs:
   up-production:
     # `up` is skipped if production is the only stack.
     if: >-
-      !cancelled() && github.event_name == 'workflow_run' && contains(needs.stacks.outputs.names, '"production"') &&
+      !cancelled() && needs.test.result == 'success' && contains(needs.stacks.outputs.names, '"production"') &&
       (needs.up.result == 'success' || needs.stacks.outputs.before-production == '[]')
-    needs: [stacks, up]
+    needs: [stacks, test, up]
     runs-on: ubuntu-latest
     environment: ${{ matrix.stack }}
     concurrency: *one-update

@@ -2,8 +2,8 @@
 name: Test
 on:
   pull_request:
-  push:
-    branches: [main]
+  # pulumi.yaml calls it for each push to main, before it deploys.
+  workflow_call:
   schedule:
     - cron: "17 18 * * *"
 permissions:

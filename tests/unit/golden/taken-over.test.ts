@@ -33,7 +33,10 @@ beforeAll(async () => {
     planned("ConfigMap", "nx-data-layer", { data: { state: "former", stack: "bana-data-layer/staging" } }),
     ...Object.entries(passwords).map(([name, stringData]) => planned("Secret", name, { stringData })),
   ]);
-  const additions = { cluster: { takeOver: "former" }, monitoring: { namespace: "monitoring" } };
+  const additions = {
+    cluster: { takeOver: "former" },
+    monitoring: { namespace: "monitoring", discovery: "annotations" },
+  };
   ({ resources } = await planOf("staging", additions, cluster));
 });
 

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { runJest } from "../../runner/jest.ts";
@@ -8,7 +8,7 @@ const checkout = resolve(__dirname, "..", "..", "..");
 let project: string;
 
 beforeEach(() => {
-  project = mkdtempSync(join(tmpdir(), "runner-"));
+  project = realpathSync(mkdtempSync(join(tmpdir(), "runner-")));
   mkdirSync(join(project, "tests"));
   symlinkSync(join(checkout, "node_modules"), join(project, "node_modules"));
   writeFileSync(join(project, "jest.config.cjs"), "module.exports = { testMatch: ['<rootDir>/tests/*.test.cjs'] };");

@@ -98,7 +98,9 @@ describe("a client in nx-backend", () => {
         await sql(primary, `alter role reports ${change}`);
         // PgBouncer takes a null for `md5`. The pooler itself must refuse: it still has the role's server connections.
         for (const password of [reports.password, "md5"]) {
-          expect((await tryQuery(client, { ...reports, password }, "select 1")).stderr).toContain("no such user");
+          const { stderr } = await tryQuery(client, { ...reports, password }, "select 1");
+          // Both are PgBouncer's, by version. PostgreSQL would say "password authentication failed".
+          expect(stderr).toMatch(/SASL authentication failed|no such user/);
         }
       }
     } finally {

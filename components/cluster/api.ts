@@ -33,10 +33,10 @@ export interface List<Item> {
   readonly items: readonly Item[];
 }
 
-/** `withheld`: this user may not read it, so that what depends on it cannot be judged. */
+/** `forbidden`: this user may not read it, so that what depends on it cannot be judged. */
 export type Answer<T> =
   | { readonly state: "found"; readonly object: T }
-  | { readonly state: "absent" | "withheld"; readonly object?: undefined };
+  | { readonly state: "absent" | "forbidden"; readonly object?: undefined };
 
 export interface PatchOperation {
   readonly op: "add" | "replace" | "remove" | "test";
@@ -71,7 +71,7 @@ export const openClusterApi = (cluster: { readonly context: string | Promise<str
  */
 export class ClusterApi {
   /** The paths that this user could not look up. */
-  readonly withheld = new Set<string>();
+  readonly forbidden = new Set<string>();
   readonly #answers = new Map<string, Promise<Answer<unknown>>>();
   readonly #resources = new Map<string, Promise<Resource | undefined>>();
   readonly #transport: Transport;
@@ -98,11 +98,11 @@ export class ClusterApi {
       return object === undefined ? { state: "absent" } : { state: "found", object };
     } catch (error) {
       if (statusOf(error) !== 403) throw error;
-      return { state: "withheld" };
+      return { state: "forbidden" };
     }
   }
 
-  /** The items of a list; none if it is absent or withheld. Use `lookUp` where an empty list has consequences. */
+  /** The items of a list; none if it is absent or forbidden. Use `lookUp` where an empty list has consequences. */
   async itemsAt<Item>(path: string): Promise<readonly Item[]> {
     return (await this.lookUp<List<Item>>(path)).object?.items ?? [];
   }
@@ -201,7 +201,7 @@ export class ClusterApi {
     if (path === undefined) return undefined;
     const { status, body } = await this.#transport.send(path, request);
     if (status === 404 && (request === undefined || request.method === "DELETE")) return undefined;
-    if (status === 403 && request === undefined) this.withheld.add(path);
+    if (status === 403 && request === undefined) this.forbidden.add(path);
     if (status >= 200 && status < 300) return body;
     const error = new Error(`The API server answered to ${path} with HTTP ${status}: ${printable(messageIn(body))}`);
     throw Object.assign(error, { status });

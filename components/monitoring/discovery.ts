@@ -20,7 +20,7 @@ export async function withDiscovery(cluster: ClusterApi, settings: Settings): Pr
   const { monitoring } = settings;
   if (monitoringInUse(monitoring) === undefined || monitoring.discovery !== undefined) return settings;
   const kinds = await operatorKinds(cluster);
-  if (kinds.some(({ state }) => state === "withheld")) {
+  if (kinds.some(({ state }) => state === "forbidden")) {
     throw new Refusal(
       `This user of the cluster may not read /apis/${group}/v1, and a wrong guess would delete the alerts. With the Prometheus ` +
         `operator, run ${setCommand("monitoring.discovery", "pod-monitors")}; without it, set \`annotations\``,

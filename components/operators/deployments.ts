@@ -41,7 +41,7 @@ export async function deploymentsOf(
     cluster.lookUp<List<Deployment>>(`/apis/apps/v1/deployments?labelSelector=${encodeURIComponent(selector)}`),
   );
   const answers = await Promise.all(lists);
-  if (answers.some(({ state }) => state === "withheld")) return undefined;
+  if (answers.some(({ state }) => state === "forbidden")) return undefined;
   return answers.flatMap(({ object }) => object?.items ?? []);
 }
 

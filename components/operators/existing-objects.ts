@@ -36,7 +36,7 @@ interface CustomObject {
 export async function existingObjects(cluster: ClusterApi): Promise<readonly ExistingObject[] | undefined> {
   const path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
   const { state, object: list } = await cluster.lookUpAgain<List<Definition>>(path);
-  if (state === "withheld") return undefined;
+  if (state === "forbidden") return undefined;
   const lists = (list?.items ?? []).map(async (definition) => {
     const group = groups.find((known) => known === definition.spec.group);
     return group === undefined ? [] : objectsOf(cluster, group, definition);
@@ -54,7 +54,7 @@ async function objectsOf(
   const { state, object: list } = await cluster.lookUpAgain<List<CustomObject>>(
     `/apis/${group}/${version}/${names.plural}`,
   );
-  if (state === "withheld") return undefined;
+  if (state === "forbidden") return undefined;
   // The definition may have been deleted since it was listed.
   return (list?.items ?? [])
     .filter(({ metadata: { ownerReferences = [] } }) =>

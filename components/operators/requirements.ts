@@ -122,7 +122,7 @@ async function configuredWatch(cluster: ClusterApi, { metadata, spec }: Deployme
   const path = `/api/v1/namespaces/${metadata.namespace}/configmaps/${name.slice(option.length)}`;
   const found = await cluster.lookUp<{ readonly data?: Readonly<Record<string, string>> }>(path);
   // Unknown: there is no ground for a refusal.
-  if (found.state === "withheld") return "*";
+  if (found.state === "forbidden") return "*";
   return found.object?.data?.["WATCH_NAMESPACE"];
 }
 
@@ -172,7 +172,7 @@ async function missingOperator(
   const fix = `Install a version of ${range(releases)}, ${install}`;
   const findings = (await missingCrds(cluster, crds)).map((problem) => error(`${setting}: ${problem}. ${fix}`));
   const configured = await deploymentAt(cluster, namespace, name);
-  if (configured.state === "withheld") return { findings };
+  if (configured.state === "forbidden") return { findings };
   const others = configured.state === "absent" ? await deploymentsOf(cluster, operator) : [];
   if (others === undefined) return { findings };
   const deployment = configured.object ?? others.find(({ metadata }) => metadata.namespace === namespace);

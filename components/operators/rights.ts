@@ -83,7 +83,7 @@ export async function withFewerRights(
 ): Promise<Manifests | undefined> {
   if (manifests?.cloudNativePg === undefined) return manifests;
   const clusters = await cluster.lookUp<List<ManifestObject>>("/apis/postgresql.cnpg.io/v1/clusters");
-  if (clusters.state === "withheld") return manifests;
+  if (clusters.state === "forbidden") return manifests;
   if (clusters.object?.items.some(({ metadata }) => metadata.namespace !== served)) return manifests;
   return {
     ...manifests,

@@ -41,7 +41,7 @@ export async function withApiServer(cluster: ClusterApi, settings: Settings): Pr
   if (!hasOperators(settings)) return settings;
   const { cidrs, ports } = settings.cluster.apiServer;
   // A user who may not look them up keeps those that an earlier update has opened.
-  const kept = (await endpointsOf(cluster)).state === "withheld" ? await inForce(cluster, settings) : undefined;
+  const kept = (await endpointsOf(cluster)).state === "forbidden" ? await inForce(cluster, settings) : undefined;
   const more = kept ?? (await outside(cluster, settings.cluster.apiServer));
   const apiServer = {
     cidrs: same(cidrs, defaults.cidrs) ? [...new Set([...cidrs, ...more.cidrs])] : cidrs,

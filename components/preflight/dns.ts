@@ -33,7 +33,7 @@ export async function checkDnsPods(cluster: ClusterApi, settings: Settings): Pro
   const { dns } = settings.cluster;
   if (namespace === undefined || (await answersAt(dns.namespace, dns.ports))) return [];
   const server = await answersAt(namespace, pods?.ports?.map(({ port }) => port) ?? []);
-  if (server === undefined || (await slicesIn(dns.namespace)).state === "withheld") return [];
+  if (server === undefined || (await slicesIn(dns.namespace)).state === "forbidden") return [];
   const fix =
     namespace === dns.namespace
       ? setCommand(["cluster", "dns", "ports", dns.ports.length], String(server.port))

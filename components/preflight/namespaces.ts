@@ -23,7 +23,7 @@ export async function checkNamespaces(cluster: ClusterApi, settings: Settings): 
   }
   // Whoever may not read a namespace cannot tell whether the state has it, and Pulumi deletes what a program no longer declares.
   const ours = namespaces.filter(
-    (_, at) => answers[at]?.state === "withheld" || isOfDataLayer(answers[at]?.object?.metadata.labels),
+    (_, at) => answers[at]?.state === "forbidden" || isOfDataLayer(answers[at]?.object?.metadata.labels),
   );
   const missing = namespaces.filter((_, at) => answers[at]?.state === "absent");
   const open = ofOthers.filter(({ labels }) => labels?.[enforce] !== "restricted").map(({ name }) => name);

@@ -14,7 +14,7 @@ async function userRanges(cluster: ClusterApi): Promise<string | undefined> {
   const path = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/system:openshift:scc:nonroot-v2";
   const { state, object } = await cluster.lookUp<V1ClusterRoleBinding>(path);
   const group = "system:serviceaccounts:nx-persistent";
-  if (state === "withheld" || object?.subjects?.some(({ name }) => name === group)) return undefined;
+  if (state === "forbidden" || object?.subjects?.some(({ name }) => name === group)) return undefined;
   return (
     "OpenShift refuses the fixed user IDs of the stores' images, unless an administrator allows them: `oc adm policy " +
     `add-scc-to-group nonroot-v2 ${group} system:serviceaccounts:nx-broker system:serviceaccounts:nx-search\``

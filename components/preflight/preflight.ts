@@ -70,10 +70,10 @@ const isAt =
 export async function findingsIn(...given: Parameters<Check>): Promise<readonly Finding[]> {
   const findings = (await Promise.all(checks.map((check) => check(...given)))).flat();
   // Who only previews should not read Secrets.
-  const withheld = [...given[0].withheld].filter((path) => !path.includes("/secrets/"));
-  if (withheld.length === 0) return findings;
+  const forbidden = [...given[0].forbidden].filter((path) => !path.includes("/secrets/"));
+  if (forbidden.length === 0) return findings;
   const text =
-    `This user of the cluster may not ${describeRights(withheld)}: what depends on it was not looked up. ` +
+    `This user of the cluster may not ${describeRights(forbidden)}: what depends on it was not looked up. ` +
     "docs/preview-role.yaml has all rights for it";
   return [...findings, { level: "warning", text }];
 }

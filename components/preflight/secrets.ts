@@ -100,7 +100,7 @@ async function problemOf(
 ): Promise<string | undefined> {
   const path = `/api/v1/namespaces/${namespace}`;
   const secret = await cluster.lookUp<{ readonly data?: Readonly<Record<string, string>> }>(`${path}/secrets/${name}`);
-  if (secret.state === "withheld") return undefined;
+  if (secret.state === "forbidden") return undefined;
   if (secret.state === "found") {
     const missing = keys.filter((key) => secret.object.data?.[key] === undefined);
     if (missing.length === 0) return undefined;

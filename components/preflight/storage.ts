@@ -84,7 +84,7 @@ async function missingClass(cluster: ClusterApi, wanted: string, isNew: boolean)
       ? "The cluster has none: install a storage driver"
       : `The cluster has ${known.join(", ")}. Choose one with ${setClass(best)}`;
   const text = `cluster.storageClass: there is no StorageClass ${wanted}, so that new volumes would wait for ever. ${fix}`;
-  return [isNew && volumes.state !== "withheld" ? error(text) : warning(text)];
+  return [isNew && volumes.state !== "forbidden" ? error(text) : warning(text)];
 }
 
 /** Which claims belong to a planned resource, and the size that it wants for them. */

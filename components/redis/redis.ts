@@ -18,7 +18,7 @@ import { MetricsLogin, redisExporters, type RedisExporterArgs } from "./exporter
 import { clusterCheck, declaration, initName, initPod, nodeAddresses, nodePod, podCount } from "./pods.ts";
 
 /**
- * Scripts are in folders by who runs them: a `node`, the init `job`, or a `person`. All three carry out the same `plan`, a node when
+ * Scripts are in folders by who runs them: a `node`, the init `job`, or an `admin`. All three carry out the same `plan`, a node when
  * it has lost its volume or keeps the masters apart. Pods have them all in /scripts.
  */
 const read = (folder: string, ...names: string[]) => readFiles(path.join(import.meta.dirname, folder), names);
@@ -71,7 +71,7 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
     const jobScripts = { ...common, ...plan, ...read("job", "cluster-init.sh"), ...declaration(settings) };
     const others = {
       ...read("node", "rejoin.sh", "spread.sh", "tend.awk"),
-      ...read("person", "take-over.sh", "check.sh", "check.awk"),
+      ...read("admin", "take-over.sh", "check.sh", "check.awk"),
     };
     const scripts = configMap(redis.name, redis, { ...nodeScripts, ...jobScripts, ...others }, own);
 

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { removeCommand, setCommand, settingAt, type Path } from "./commands.ts";
-import { meant } from "./meant.ts";
+import { suggestValue } from "./suggest-value.ts";
 import { nearest } from "./suggest.ts";
 import { withoutLogin } from "./without-login.ts";
 
@@ -82,7 +82,7 @@ const defaultOf = (schema: z.core.$ZodType | undefined): unknown =>
 function suggestion(issue: z.core.$ZodIssue, schema: z.core.$ZodType | undefined, value: unknown): string {
   if (issue.code === "custom" && typeof issue.params?.["suggestion"] === "string") return issue.params["suggestion"];
   const inner = schema && unwrap(schema);
-  const known = inner && meant(value, inner);
+  const known = inner && suggestValue(value, inner);
   if (known !== undefined) return known;
   if (inner instanceof z.ZodNumber) return nearestNumber(value, inner);
   const fallback = defaultOf(schema);
@@ -103,7 +103,7 @@ function entries(path: Path, value: unknown, { element }: z.ZodArray): string {
   const texts = typeof value === "string" ? value.replace(/[[\]"']/g, " ").split(/[\s,;]+/) : [value];
   const values = texts
     .filter((each) => each !== "")
-    .map((each) => (z.safeParse(element, each).success ? String(each) : meant(each, unwrap(element))));
+    .map((each) => (z.safeParse(element, each).success ? String(each) : suggestValue(each, unwrap(element))));
   const known = values.filter((each) => each !== undefined);
   const given = known.length > 0 && known.length === values.length ? known : ["VALUE"];
   return given.map((each, index) => setCommand([...path, index], each)).join(" and ");

@@ -22,7 +22,7 @@ export async function liveClusters(
   const { state, object } = await cluster.lookUp<List<ClusterState>>(
     `/apis/${apiVersion}/namespaces/${namespace}/clusters`,
   );
-  if (state !== "withheld") return new Map((object?.items ?? []).map((each) => [each.metadata?.name ?? "", each]));
+  if (state !== "forbidden") return new Map((object?.items ?? []).map((each) => [each.metadata?.name ?? "", each]));
   if (pulumi.runtime.isDryRun()) return new Map(plannedClusters(settings).map(({ name }) => [name, running]));
   throw new Refusal(
     `This user of the cluster may not list clusters.postgresql.cnpg.io in namespace ${namespace}, which an update must know; nothing was ` +

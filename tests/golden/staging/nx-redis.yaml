@@ -2,8 +2,8 @@ ConfigMap nx-broker/nx-redis:
   apiVersion: v1
   data:
     alive.sh: components/redis/node/alive.sh 6118c7b323ff
-    check.awk: components/redis/person/check.awk f99f48a31046
-    check.sh: components/redis/person/check.sh 371061e4407f
+    check.awk: components/redis/admin/check.awk f99f48a31046
+    check.sh: components/redis/admin/check.sh 371061e4407f
     cluster-init.sh: components/redis/job/cluster-init.sh 7958a2b17c0b
     cluster.sh: components/redis/plan/cluster.sh c295d22fbdf2
     common.sh: components/redis/common.sh 6b5c46e658a9
@@ -21,7 +21,7 @@ ConfigMap nx-broker/nx-redis:
     spread.sh: components/redis/node/spread.sh f4d248db377e
     start.sh: components/redis/node/start.sh 00907ae34286
     stop.sh: components/redis/node/stop.sh aec292868701
-    take-over.sh: components/redis/person/take-over.sh 5cf593ae55c8
+    take-over.sh: components/redis/admin/take-over.sh 5cf593ae55c8
     tend.awk: components/redis/node/tend.awk ac6dcce0b818
     tend.sh: components/redis/node/tend.sh e272e0a460a3
   kind: ConfigMap

@@ -100,7 +100,7 @@ function unchecked(cluster: ClusterApi): ClusterApi {
   const read = cluster.read.bind(cluster);
   const settled = { spec: { instances: 0 }, status: { phase: "Cluster in healthy state" } };
   return Object.assign(cluster, {
-    lookUp: (path: string) => Promise.resolve({ state: path.includes("cnpg.io") ? "absent" : "withheld" }),
+    lookUp: (path: string) => Promise.resolve({ state: path.includes("cnpg.io") ? "absent" : "forbidden" }),
     read: (object: ObjectReference) => (object.kind === "Cluster" ? Promise.resolve(settled) : read(object)),
   });
 }

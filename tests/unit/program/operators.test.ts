@@ -415,7 +415,7 @@ describe("what the cluster must have", () => {
   test("cannot be judged by a user who may not read it, and is then no problem", async () => {
     const cluster = clusterWith([], /./);
     expect(await checkRequirements(cluster, settingsWith(existing))).toEqual([]);
-    expect(cluster.withheld.size).toBeGreaterThan(0);
+    expect(cluster.forbidden.size).toBeGreaterThan(0);
   });
 });
 

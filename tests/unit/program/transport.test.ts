@@ -100,7 +100,7 @@ afterAll(() => {
 
 test.each<[keyof typeof calls, number[], string]>([
   ["read", [404], "absent"],
-  ["read", [403], "withheld"],
+  ["read", [403], "forbidden"],
   ["read", [503], "found"],
   ["read", [429, 503], "HTTP 503"],
   ["read", [reset, reset], "found"],

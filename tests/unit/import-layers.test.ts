@@ -4,8 +4,8 @@ import path from "node:path";
 
 const project = path.resolve(import.meta.dirname, "../..");
 
-/** The folders from the ground up. A file imports from its own folder and from lower floors; those of one floor are strangers. */
-const floors = [
+/** The folders from the ground up. A file imports from its own folder and from lower layers, not from other folders of its layer. */
+const layers = [
   ["components/settings"],
   ["components/contract"],
   ["components/cluster"],
@@ -34,11 +34,11 @@ const floors = [
   ["tools/launcher/main.ts"],
 ];
 
-const folders = floors.flat().sort((a, b) => b.length - a.length);
+const folders = layers.flat().sort((a, b) => b.length - a.length);
 
 const folderOf = (file: string) => folders.find((folder) => file === folder || file.startsWith(`${folder}/`)) ?? "";
 
-const floorOf = (file: string) => floors.findIndex((floor) => floor.includes(folderOf(file)));
+const layerOf = (file: string) => layers.findIndex((layer) => layer.includes(folderOf(file)));
 
 const sources = [...new Set(folders.map((folder) => folder.split("/")[0] ?? ""))].flatMap((top) =>
   top.endsWith(".ts")
@@ -57,11 +57,11 @@ const imports = new Map(
   }),
 );
 
-test("no file imports from a higher floor, or from a neighbour on its own", () => {
+test("no file imports from a higher layer, or from a neighbour on its own", () => {
   const wrong = [...imports].flatMap(([file, targets]) =>
     targets
       .filter((target) => folderOf(target) !== "" && folderOf(target) !== folderOf(file))
-      .filter((target) => floorOf(target) >= floorOf(file))
+      .filter((target) => layerOf(target) >= layerOf(file))
       .map((target) => `${file} imports ${target}`),
   );
   expect(imports.size).toBeGreaterThan(300);
@@ -69,14 +69,14 @@ test("no file imports from a higher floor, or from a neighbour on its own", () =
   expect(wrong).toEqual([]);
 });
 
-test("no files import each other in a circle", () => {
+test("no files import each other in a cycle", () => {
   const done = new Set<string>();
-  const circle = (file: string, way: readonly string[]): readonly string[] | undefined => {
+  const cycle = (file: string, way: readonly string[]): readonly string[] | undefined => {
     if (way.includes(file)) return [...way.slice(way.indexOf(file)), file];
     if (done.has(file)) return undefined;
-    const found = (imports.get(file) ?? []).map((target) => circle(target, [...way, file])).find(Boolean);
+    const found = (imports.get(file) ?? []).map((target) => cycle(target, [...way, file])).find(Boolean);
     done.add(file);
     return found;
   };
-  expect(sources.flatMap((file) => circle(file, []) ?? [])).toEqual([]);
+  expect(sources.flatMap((file) => cycle(file, []) ?? [])).toEqual([]);
 });

@@ -39,7 +39,7 @@ export const asStored = (text: string): unknown =>
  * The valid value, as an argument of `pulumi config set --path`, that a refused one is only another way to write.
  * Undefined if there is none, and for a value that the schema accepts: what is wrong with it depends on others.
  */
-export function meant(value: unknown, schema: z.core.$ZodType): string | undefined {
+export function suggestValue(value: unknown, schema: z.core.$ZodType): string | undefined {
   const accepts = (each: unknown) => z.safeParse(schema, each).success;
   if (!["string", "number", "boolean"].includes(typeof value) || accepts(value)) return undefined;
   return readings(String(value), schema)

@@ -46,5 +46,11 @@ export default tseslint.config(
       ],
     },
   },
+  // The printer escapes text from the cluster.
+  {
+    files: ["tools/launcher/**/*.ts"],
+    ignores: ["tools/launcher/terminal/print.ts"],
+    rules: { "no-console": "error" },
+  },
   { files: ["**/*.mjs", "**/*.cjs", "**/*.js"], extends: [tseslint.configs.disableTypeChecked] },
 );

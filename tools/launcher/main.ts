@@ -1,6 +1,7 @@
 /** The project's commands. `bootstrap.mjs` runs this on Node 24. */
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { inspect } from "node:util";
 import { shellWord } from "../../components/settings/shell-word.ts";
 import { parseArguments } from "./commands/arguments.ts";
 import { backupsCommand } from "./commands/backups.ts";
@@ -15,13 +16,12 @@ import { statusCommand } from "./commands/status.ts";
 import { defaultTarget } from "./pulumi/layers.ts";
 import { addMonitoring } from "./pulumi/monitoring.ts";
 import type { Target } from "./pulumi/target.ts";
-import { printAsText } from "./terminal/cluster-text.ts";
 import { Interrupted } from "./terminal/interrupts.ts";
 import { requireOptionsFromNpm } from "./terminal/option-values.ts";
-import { printForPackage } from "./terminal/package-texts.ts";
+import { print, printError } from "./terminal/print.ts";
 import { wasShown } from "./terminal/report.ts";
 import { UsageError } from "./terminal/usage-error.ts";
-import { checkout, isPackage } from "./versions.ts";
+import { checkout } from "./versions.ts";
 
 const commands: Readonly<Record<string, (target: Target, rest: readonly string[]) => Promise<number>>> = {
   start: startCommand,
@@ -51,14 +51,14 @@ async function main(command: string, args: readonly string[]): Promise<number> {
     return Number(process.exitCode ?? 0);
   }
   if (["", "help", "--help", "-h"].includes(command)) {
-    console.log(overview);
+    print(overview);
     return command === "" ? 2 : 0;
   }
   const run = commands[command];
   if (run === undefined) throw new UsageError(`Unknown command "${command}": use ${Object.keys(commands).join(", ")}`);
   const { help: wantsHelp, target: chosen, rest, monitoring } = parseArguments(command, args);
   if (wantsHelp) {
-    console.log(help(command));
+    print(help(command));
     return 0;
   }
   const target = chosen ?? defaultTarget(command, rest);
@@ -66,24 +66,22 @@ async function main(command: string, args: readonly string[]): Promise<number> {
   return run(target, rest);
 }
 
-printAsText();
-if (isPackage) printForPackage();
 const [command = "", ...args] = process.argv.slice(2);
 try {
   // Exit explicitly: builds that run in parallel with a failed phase cannot be cancelled.
   process.exit(await main(command, args));
 } catch (error) {
   if (error instanceof UsageError) {
-    console.error(error.message);
+    printError(error.message);
     process.exit(2);
   }
   if (error instanceof Interrupted) {
-    console.error(
+    printError(
       `Interrupted. Rerun ${["npm start", ...(args.length === 0 ? [] : ["--", ...args.map(shellWord)])].join(" ")} to resume.`,
     );
     process.exit(130);
   }
-  if (!wasShown(error)) console.error(error instanceof Error ? error.message : error);
-  if (command === "start") console.error("Failed. Fix the cause and rerun; it resumes here.");
+  if (!wasShown(error)) printError(error instanceof Error ? error.message : inspect(error));
+  if (command === "start") printError("Failed. Fix the cause and rerun; it resumes here.");
   process.exit(1);
 }

@@ -3,7 +3,7 @@ import path from "node:path";
 import { connectionTo } from "../../../components/contract/connection.ts";
 import { stateNameOf } from "../../../tools/launcher/cluster/contexts.ts";
 import { storesTable } from "../../../tools/launcher/commands/stores-table.ts";
-import { forPackage } from "../../../tools/launcher/terminal/package-texts.ts";
+import { forPackage } from "../../../tools/launcher/terminal/print.ts";
 import { checkout, pinned } from "../../../tools/launcher/versions.ts";
 
 test("different context names give different directory names", () => {

@@ -2,6 +2,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { prometheus } from "../../local/monitoring.ts";
+import { print, printError } from "../terminal/print.ts";
 import { forward, type Kubectl } from "./kubectl.ts";
 
 interface Answer {
@@ -33,8 +34,8 @@ export async function firingAlerts(kubectl: Kubectl): Promise<readonly string[]>
 export async function openPrometheus(kubectl: Kubectl): Promise<number> {
   const forwarded = await forward(kubectl, prometheus);
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => forwarded.stop());
-  console.log(`Prometheus  http://127.0.0.1:${forwarded.port} until you press Ctrl-C`);
+  print(`Prometheus  http://127.0.0.1:${forwarded.port} until you press Ctrl-C`);
   const stderr = await forwarded.ended;
-  if (stderr !== "") console.error(stderr);
+  if (stderr !== "") printError(stderr);
   return 0;
 }

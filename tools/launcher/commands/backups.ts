@@ -7,6 +7,7 @@ import { readJobBackups, readPostgresqlBackups, withStored } from "../backups/re
 import { reportText } from "../backups/table.ts";
 import { contextOf } from "../cluster/contexts.ts";
 import { kubectlHint, stateDirectory, type Target } from "../pulumi/target.ts";
+import { print } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
 import { kubectlFor } from "./connect.ts";
 
@@ -27,7 +28,7 @@ export async function backupsCommand(target: Target, args: readonly string[]): P
     ...byJobs.flatMap((known) => jobReports(known, now, hint)),
   ];
   const isHealthy = reports.length > 0 && reports.every(({ problems }) => problems.length === 0);
-  console.log(asJson ? JSON.stringify(reports, null, 2) : reports.length === 0 ? NONE : reportText(reports));
+  print(asJson ? JSON.stringify(reports, null, 2) : reports.length === 0 ? NONE : reportText(reports));
   return isHealthy ? 0 : 1;
 }
 

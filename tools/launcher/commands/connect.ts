@@ -10,6 +10,7 @@ import { onPath } from "../programs.ts";
 import { hasMonitoring } from "../pulumi/monitoring.ts";
 import { connectionsOf } from "../pulumi/stores.ts";
 import { commandHint, type Target } from "../pulumi/target.ts";
+import { print, printError } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
 
 /** `npm run connect`: runs a client of a store, or forwards a port to it. No command line contains a password. */
@@ -82,9 +83,9 @@ async function forwardUntilInterrupted(kubectl: Kubectl, connection: Connection)
   const username = credential?.keys.username && (await loginOf(kubectl, credential)).username;
   const forwarded = await forward(kubectl, connection);
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => forwarded.stop());
-  console.log(connectionDetails(connection, forwarded.port, username));
+  print(connectionDetails(connection, forwarded.port, username));
   const stderr = await forwarded.ended;
-  if (stderr !== "") console.error(stderr);
+  if (stderr !== "") printError(stderr);
   return 0;
 }
 

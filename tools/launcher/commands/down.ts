@@ -5,6 +5,7 @@ import { requireEmbeddedState } from "../pulumi/embedded-state.ts";
 import { clusterOptions } from "../pulumi/environment.ts";
 import { deployedTarget, otherLayers } from "../pulumi/layers.ts";
 import { pulumiHint, stateDirectory, type Target } from "../pulumi/target.ts";
+import { print } from "../terminal/print.ts";
 import { screenReporter } from "../terminal/report.ts";
 import { UsageError } from "../terminal/usage-error.ts";
 import { launcherLogs } from "../versions.ts";
@@ -16,7 +17,7 @@ export async function downCommand(target: Target): Promise<number> {
   const cluster = clusterOptions(name, screenReporter(path.join(launcherLogs, name)));
   await requireEmbeddedState(cluster.stateDir);
   const isRemoved = await stop(cluster);
-  console.log(
+  print(
     isRemoved
       ? "The embedded cluster and its data are removed. Downloads and builds stay in the cache."
       : `There is no embedded cluster "${name}".${otherLayers(target, "down")}`,

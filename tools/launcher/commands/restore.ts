@@ -5,6 +5,7 @@ import type { RestoreOptions } from "../restore/options.ts";
 import { restoreRedis } from "../restore/redis.ts";
 import { restoreTypesense } from "../restore/typesense.ts";
 import { requireOneValue, requireText } from "../terminal/option-values.ts";
+import { print } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
 import { kubectlFor } from "./connect.ts";
 
@@ -19,7 +20,7 @@ const stores = new Map<string | undefined, Restore>([
 export async function restoreCommand(target: Target, args: readonly string[]): Promise<number> {
   const { restore, options } = parseArguments(args);
   const isRestored = await restore(await kubectlFor(target), options);
-  console.log(isRestored ? "Restored." : "The restore failed.");
+  print(isRestored ? "Restored." : "The restore failed.");
   return isRestored ? 0 : 1;
 }
 

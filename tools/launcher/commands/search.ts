@@ -5,6 +5,7 @@ import type { Kubectl } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { commandsFor, type Target } from "../pulumi/target.ts";
 import { passThrough } from "../terminal/pass-through.ts";
+import { print } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
 import { kubectlFor } from "./connect.ts";
 
@@ -39,7 +40,7 @@ export async function searchCommand(target: Target, args: readonly string[]): Pr
   if (found.stdout.trim() === "") throw new Error("This data layer has no search.collections. See docs/search.md");
   if (isRequest) return passThrough(program, [...cluster, ...inWorker(...args)], env);
   const { lines, isWell } = await searchStatus(target, kubectl);
-  for (const line of lines) console.log(line);
+  for (const line of lines) print(line);
   return isWell ? 0 : 1;
 }
 

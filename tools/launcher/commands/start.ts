@@ -4,6 +4,7 @@ import { differenceFromProduction, readStackFile } from "../pulumi/stack-files.t
 import { up } from "../pulumi/stack.ts";
 import { connectionsIn } from "../pulumi/stores.ts";
 import { kubectlHint, type Target } from "../pulumi/target.ts";
+import { print } from "../terminal/print.ts";
 import { screenReporter } from "../terminal/report.ts";
 import { launcherLogs } from "../versions.ts";
 import { storesTable } from "./stores-table.ts";
@@ -15,18 +16,18 @@ export async function startCommand(target: Target): Promise<number> {
   const environment = await prepare(target, report);
   reportSubstitutes(environment);
   const difference = differenceFromProduction(readStackFile(target.stack));
-  if (difference !== undefined) console.log(`Different from production: ${difference}`);
+  if (difference !== undefined) print(`Different from production: ${difference}`);
   const { changes, state } = await up(environment);
   report.printLongest();
   const seconds = ((Date.now() - startedAt) / 1000).toFixed(1);
   const location = target.context === undefined ? "" : ` in context ${target.context}`;
-  console.log(`\nThe data layer is running${location} (${changes}; ${seconds} s).\n`);
-  console.log(storesTable(connectionsIn(state, target.stack), kubectlHint(target), process.stdout.columns || 120));
+  print(`\nThe data layer is running${location} (${changes}; ${seconds} s).\n`);
+  print(storesTable(connectionsIn(state, target.stack), kubectlHint(target), process.stdout.columns || 120));
   return 0;
 }
 
 function reportSubstitutes({ plugins }: Environment): void {
   const names = plugins.filter(({ origin }) => origin === "substitute").map(({ kind, name }) => `${kind}-${name}`);
   if (names.length === 0) return;
-  console.log(`Pulumi's plugins could not be downloaded. Using this project's substitutes: ${names.join(", ")}`);
+  print(`Pulumi's plugins could not be downloaded. Using this project's substitutes: ${names.join(", ")}`);
 }

@@ -21,6 +21,7 @@ import { hasMonitoring } from "../pulumi/monitoring.ts";
 import { watchedNamespaces } from "../pulumi/stack.ts";
 import { clusterOf, connectionsIn, deployedStack, reporterOf, type DeployedStack } from "../pulumi/stores.ts";
 import { commandsFor, kubectlHint, startHint, stateDirectory, type Target } from "../pulumi/target.ts";
+import { print } from "../terminal/print.ts";
 import { kubectlFor } from "./connect.ts";
 import { searchStatus } from "./search.ts";
 
@@ -31,18 +32,18 @@ import { searchStatus } from "./search.ts";
 export async function statusCommand(given: Target): Promise<number> {
   const target = deployedTarget(given);
   if (!(await isClusterRunning(target))) {
-    console.log(`Start it with: ${startHint(target)}${otherLayers(target, "status")}`);
+    print(`Start it with: ${startHint(target)}${otherLayers(target, "status")}`);
     return 1;
   }
   const api = openClusterApi(clusterOf(target));
-  const arePodsFine = print(await check("pods", () => podReport(target, api)));
-  const deployed = await deployedStack(target).catch((error: unknown) => void print(failure("stack", error)));
+  const arePodsFine = show(await check("pods", () => podReport(target, api)));
+  const deployed = await deployedStack(target).catch((error: unknown) => void show(failure("stack", error)));
   if (deployed && declaredObjects(deployed.stack.state).length === 0) {
-    console.log(`The data layer is not deployed. Deploy it with: ${startHint(target)}`);
+    print(`The data layer is not deployed. Deploy it with: ${startHint(target)}`);
     return 1;
   }
   for (const { pid, hostname, timestamp } of deployed?.locks ?? []) {
-    console.log(`stack    updating   process ${pid} on ${hostname}, since ${timestamp}: objects may differ meanwhile`);
+    print(`stack    updating   process ${pid} on ${hostname}, since ${timestamp}: objects may differ meanwhile`);
   }
   const reports = await reporterOf(target).phase("Checking the data layer", () =>
     Promise.all([
@@ -51,7 +52,7 @@ export async function statusCommand(given: Target): Promise<number> {
       ...(deployed ? driftChecks(target, api, deployed) : []),
     ]),
   );
-  return print(...reports) && arePodsFine && deployed ? 0 : 1;
+  return show(...reports) && arePodsFine && deployed ? 0 : 1;
 }
 
 interface Report {
@@ -77,9 +78,9 @@ const joined = (reports: readonly Report[]): Report => ({
 });
 
 /** @returns whether all is well */
-function print(...reports: readonly Report[]): boolean {
+function show(...reports: readonly Report[]): boolean {
   const { lines, isWell } = joined(reports);
-  for (const line of lines) console.log(line);
+  for (const line of lines) print(line);
   return isWell;
 }
 
@@ -175,12 +176,12 @@ function driftChecks(target: Target, api: ClusterApi, { stack }: DeployedStack):
 async function isClusterRunning({ name, context }: Target): Promise<boolean> {
   if (context !== undefined) {
     await openClusterApi({ context }).checkAccess();
-    console.log(`cluster  running    context ${context}`);
+    print(`cluster  running    context ${context}`);
     return true;
   }
   const { state, problem, services } = await status({ stateDir: stateDirectory(name) });
-  console.log(`cluster  ${state}${problem === undefined ? "" : `: ${problem}`}`);
-  for (const service of services) console.log(`         ${service.state.padEnd(10)} ${service.name}`);
+  print(`cluster  ${state}${problem === undefined ? "" : `: ${problem}`}`);
+  for (const service of services) print(`         ${service.state.padEnd(10)} ${service.name}`);
   return state === "running";
 }
 

@@ -5,6 +5,7 @@ import type { Connection } from "../../../components/contract/connection.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { passThrough } from "../terminal/pass-through.ts";
+import { print } from "../terminal/print.ts";
 import { checkout } from "../versions.ts";
 
 type Client = NonNullable<Connection["client"]>;
@@ -44,7 +45,7 @@ export async function runClient(
   const input = process.stdin.isTTY || namesCommand(args) ? "" : await text(process.stdin);
   let code = 0;
   for (const pod of pods) {
-    if (pods.length > 1) console.log(`${pod}:`);
+    if (pods.length > 1) print(`${pod}:`);
     code = (await passThrough(program, command(pod, ["--stdin"]), env, input)) || code;
   }
   return code;

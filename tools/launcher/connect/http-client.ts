@@ -1,4 +1,5 @@
 import { createInterface } from "node:readline/promises";
+import { print, printData, printError } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
 
 export interface HttpServer {
@@ -23,8 +24,8 @@ async function sendRequest(
     ...(body.length > 0 && { body: body.join(" ") }),
   });
   const text = await response.text();
-  console.log(prettyPrinted(text));
-  if (!response.ok) console.error(`${response.status} ${response.statusText}`);
+  printData(prettyPrinted(text));
+  if (!response.ok) printError(`${response.status} ${response.statusText}`);
   return response.ok;
 }
 
@@ -47,7 +48,7 @@ export async function httpClient(server: HttpServer, request: readonly string[])
   const prompt = () => {
     if (isOpen) input.prompt();
   };
-  if (process.stdin.isTTY) console.log(requestSyntax);
+  if (process.stdin.isTTY) print(requestSyntax);
   input.setPrompt(`${server.name}> `);
   prompt();
   for await (const line of input) {
@@ -56,7 +57,7 @@ export async function httpClient(server: HttpServer, request: readonly string[])
         allSucceeded = (await sendRequest(server, line.trim().split(/\s+/))) && allSucceeded;
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;
-        console.error(error.message);
+        printError(error.message);
         allSucceeded = false;
       }
     }

@@ -4,6 +4,7 @@ import path from "node:path";
 import { shellWord } from "../../../components/settings/shell-word.ts";
 import { layout } from "../../local/node/spec.ts";
 import { contextNames, stateNameOf } from "../cluster/contexts.ts";
+import { print, printError } from "../terminal/print.ts";
 import { folder } from "../versions.ts";
 import { readStackFile, section, stacks } from "./stack-files.ts";
 import { commandHint, defaultStack, stackOfState, stateDirectory, targetOption, type Target } from "./target.ts";
@@ -23,11 +24,11 @@ export function defaultTarget(command: string, args: readonly string[]): Target 
   const known = layers();
   const [only] = known;
   if (only !== undefined && known.length === 1 && isReading(command, args)) {
-    console.error(`Using the data layer of ${targetOption(only).map(shellWord).join(" ")}`);
+    printError(`Using the data layer of ${targetOption(only).map(shellWord).join(" ")}`);
     return only;
   }
   const others = otherLayers(local, command, ...args);
-  if (command === "start" && others !== "") console.log(`Creating an embedded cluster.${others}`);
+  if (command === "start" && others !== "") print(`Creating an embedded cluster.${others}`);
   // A stack can be configured before its first start.
   if (command === "start" || (command === "pulumi" && others === "")) return local;
   if (others === "") throw new Error(firstSteps(command, args));

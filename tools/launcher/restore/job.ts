@@ -2,6 +2,7 @@
 import { until } from "../../../components/cluster/until.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { outputOf, run } from "../programs.ts";
+import { print } from "../terminal/print.ts";
 
 const POLL_MS = 1000;
 
@@ -70,9 +71,9 @@ export async function runJob(kubectl: Kubectl, wanted: RestoreJob): Promise<Ende
     throw new Error(`The restore was not started. ${cause}`);
   }
   const name = await createJob(kubectl, namespace, changed(JSON.parse(stdout) as Job, wanted));
-  console.log(`Job ${name}:`);
+  print(`Job ${name}:`);
   try {
-    return await follow(kubectl, namespace, name, (line) => console.log(`  ${line}`));
+    return await follow(kubectl, namespace, name, (line) => print(`  ${line}`));
   } finally {
     // As long as it is listed, the claim cannot be deleted.
     if (wanted.claim !== undefined) await outputOf(kubectlIn(kubectl, namespace, ["delete", "job", name]));
@@ -116,7 +117,7 @@ export async function follow(
   kubectl: Kubectl,
   namespace: string,
   name: string,
-  print: (line: string) => void,
+  onLine: (line: string) => void,
 ): Promise<Ended> {
   let printed = 0;
   let result: Ended = { isComplete: false, lines: [] };
@@ -131,7 +132,7 @@ export async function follow(
       kubectlIn(kubectl, namespace, ["logs", `job/${name}`, "--all-containers", "--tail=-1", "--timestamps"]),
     );
     const lines = linesInOrder(stdout);
-    for (const line of lines.slice(printed)) print(line);
+    for (const line of lines.slice(printed)) onLine(line);
     printed = Math.max(printed, lines.length);
     result = { isComplete: ended?.type === "Complete", lines };
     return ended ? undefined : job;

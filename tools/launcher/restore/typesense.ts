@@ -4,6 +4,7 @@ import { backupAnnotations } from "../../../components/object-store/annotations.
 import { claimOf, typesense, typesenseRestore } from "../../../components/typesense/endpoint.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { outputOf, run } from "../programs.ts";
+import { print } from "../terminal/print.ts";
 import { kubectlIn, runJob } from "./job.ts";
 import type { RestoreOptions } from "./options.ts";
 import { storedBackups } from "./stored.ts";
@@ -28,7 +29,7 @@ export async function restoreTypesense(kubectl: Kubectl, { from, intoExisting }:
     const claim = claimOf(ordinal);
     return (await runJob(kubectl, { namespace, template, variables: { FROM: backup }, claim })).isComplete;
   };
-  console.log("Typesense stops until its nodes have the backup.");
+  print("Typesense stops until its nodes have the backup.");
   await scale(kubectl, 0);
   await outputOf(
     kubectlIn(kubectl, namespace, ["wait", "--for=delete", "pod", `--selector=${selector}`, "--timeout=5m"]),
@@ -40,9 +41,9 @@ export async function restoreTypesense(kubectl: Kubectl, { from, intoExisting }:
     // What is wrong with the backup or the object store ends the first node's Job before it changes anything.
     if (restored === 0 || restored === nodes) await start(kubectl, nodes);
   }
-  if (restored === 0) console.log("Typesense runs again, with the data that it had.");
+  if (restored === 0) print("Typesense runs again, with the data that it had.");
   else if (restored < nodes) {
-    console.log(
+    print(
       `Only ${restored} of ${nodes} nodes have the backup, so Typesense stays stopped. ` +
         "Repeat the command, with --into-existing.",
     );
@@ -106,7 +107,7 @@ const scale = (kubectl: Kubectl, nodes: number): Promise<string> =>
   outputOf(kubectlIn(kubectl, namespace, ["patch", set, `--patch={"spec":{"replicas":${nodes}}}`]));
 
 async function start(kubectl: Kubectl, nodes: number): Promise<void> {
-  console.log("The nodes start and elect a leader.");
+  print("The nodes start and elect a leader.");
   await scale(kubectl, nodes);
   await outputOf(kubectlIn(kubectl, namespace, ["rollout", "status", set, "--timeout=10m"]));
 }

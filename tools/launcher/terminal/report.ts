@@ -2,7 +2,7 @@
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { PhaseLog, Reporter } from "../../local/report.ts";
-import { printable } from "../../../components/settings/printable.ts";
+import { displayed } from "./print.ts";
 import { RemainingWork, type ExpectedWork } from "./remaining-work.ts";
 
 const REDRAW_MS = 250;
@@ -121,7 +121,7 @@ class Screen implements ScreenReporter {
 
   /** Writes lines, with what the cluster says in them as text. Only this class moves the cursor. */
   #write(lines: readonly string[]): void {
-    if (lines.length > 0) this.#out.write(`${printable(lines.join("\n"))}\n`);
+    if (lines.length > 0) this.#out.write(`${displayed(lines.join("\n"))}\n`);
   }
 
   #tick(): void {
@@ -150,7 +150,7 @@ class Screen implements ScreenReporter {
     const phaseLines = [...this.#running].map((phase) => summary(RUNNING, phase));
     const left = this.#left();
     if (left !== undefined && phaseLines.length > 0) phaseLines.push(left);
-    const lines = phaseLines.map((line) => printable(line).slice(0, (this.#out.columns || 80) - 1));
+    const lines = phaseLines.map((line) => displayed(line).slice(0, (this.#out.columns || 80) - 1));
     this.#write(lines);
     this.#drawnLines = lines.length;
   }

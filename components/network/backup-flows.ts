@@ -40,7 +40,7 @@ export const typesenseBackupFlows = (store: Foreign): readonly Flow[] => [
     to: typesense,
     egress: "allow-backup-to-typesense",
     ingress: "allow-typesense-from-backup",
-    reason: "A backup has a node write a snapshot of its data.",
+    reason: "The backup Job requests a snapshot from a node.",
   },
   {
     from: typesenseBackup,

@@ -20,6 +20,6 @@ export const certManagerFlows = (settings: {
     from: apiServer(settings),
     to: certManagerWebhooks,
     ingress: "allow-webhook-from-api-server",
-    reason: "The API server has every Issuer and Certificate checked by cert-manager's webhooks.",
+    reason: "The API server calls cert-manager's webhooks.",
   },
 ];

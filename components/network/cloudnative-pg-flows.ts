@@ -78,7 +78,7 @@ export const cloudNativePgFlows = (settings: CloudNativePgFlowSettings): readonl
     from: watchdog,
     to: apiServer(settings),
     egress: "allow-postgresql-watchdog-to-api-server",
-    reason: "The watchdog reads which primary the operator has given up, and deletes its pod if it hangs.",
+    reason: "The watchdog deletes the pod of a hung primary during a failover.",
   },
   ...fromOperator(operatorOf(settings)),
   ...(settings.objectStore
@@ -93,7 +93,7 @@ export const cloudNativePgFlows = (settings: CloudNativePgFlowSettings): readonl
           from: storeCheck,
           to: objectStore(settings.objectStore),
           egress: "allow-store-check-to-object-store",
-          reason: "A Job writes to the object store before any backup is taken, and says what is wrong.",
+          reason: "A Job checks write access to the object store before the first backup.",
         },
       ]
     : []),
@@ -120,7 +120,7 @@ const operatorFlows = (settings: CloudNativePgFlowSettings): readonly Flow[] => 
     from: apiServer(settings),
     to: cloudNativePg,
     ingress: "allow-webhook-from-api-server",
-    reason: "The API server has every Cluster, Pooler and Backup checked by the operator's webhooks.",
+    reason: "The API server calls the operator's webhooks.",
   },
   {
     from: cloudNativePg,

@@ -23,7 +23,7 @@ export function monitoringFlows(settings: MonitoringFlowSettings): readonly Flow
       from: prometheus,
       to: endpoint,
       ingress: `allow-${name}-from-prometheus`,
-      reason: `Prometheus reads the metrics of ${of}.`,
+      reason: `Prometheus scrapes the metrics of ${of}.`,
     })),
     ...(usesCloudNativePg(settings) ? [] : postgresqlExporterFlows),
     {
@@ -57,7 +57,7 @@ const postgresqlExporterFlows: readonly Flow[] = [
     to: primary,
     egress: "allow-metrics-init-to-primary",
     ingress: "allow-from-metrics-init",
-    reason: "The init Job of the exporters makes their role.",
+    reason: "The init Job of the exporters creates their role.",
   },
   {
     from: pgbouncerExporter,

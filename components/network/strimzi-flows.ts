@@ -42,7 +42,7 @@ export const strimziFlows = (settings: StrimziFlowSettings): readonly Flow[] => 
     to: brokers,
     egress: "allow-egress-to-broker",
     ingress: "allow-kafka-from-backend",
-    reason: "Backend services use Kafka, at the listener where they log in.",
+    reason: "Backend services use Kafka, on its authenticated listener.",
   },
   {
     from: kafkaNodes,

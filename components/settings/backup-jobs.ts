@@ -9,11 +9,11 @@ import { schedule } from "./schedule.ts";
  */
 export const backupJobs = (what: string, time: string) =>
   z.strictObject({
-    enabled: z.boolean().describe(`Back ${what} up into \`objectStore\`, if that is set`).default(true),
+    enabled: z.boolean().describe(`Back up ${what} to \`objectStore\`, if a bucket is set`).default(true),
     schedule: schedule("five")
-      .describe("When: minute, hour, day of month, month and day of week, in UTC")
+      .describe("Cron schedule in UTC: minute, hour, day of month, month, day of week")
       .default(time),
-    retention: duration("days", 1, 3650).describe("Days after which a backup is deleted from the store").default(30),
+    retention: duration("days", 1, 3650).describe("Days to keep a backup in the object store").default(30),
     maxAge: duration("hours", 1, 10_000)
       .describe("Hours after which `npm run backups` reports the last backup as too old")
       .default(26),

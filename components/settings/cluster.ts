@@ -9,31 +9,31 @@ export const cluster = z.strictObject({
     .string()
     .min(1)
     .meta({ placeholder: "CONTEXT" })
-    .describe("Context of the kubeconfig to deploy to. The current context is never used as a default"),
+    .describe("Kubeconfig context to deploy to. The current context is never used as a default"),
   storageClass: objectName().describe("StorageClass of all volumes").default("csi-sc-vnpaycloud"),
   domain: z
     .string()
     .regex(/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/, "is not a domain, such as cluster.local")
-    .describe("Domain of the cluster's DNS names: `SERVICE.NAMESPACE.svc.DOMAIN`")
+    .describe("Cluster DNS domain, as in `SERVICE.NAMESPACE.svc.DOMAIN`")
     .default("cluster.local"),
   dns: z
     .strictObject({
-      namespace: objectName().describe("namespace of its pods").default("kube-system"),
-      ports: z.array(count(1, 65_535).describe("A port")).min(1).describe("ports of its pods").default([53]),
+      namespace: objectName().describe("Namespace of the DNS pods").default("kube-system"),
+      ports: z.array(count(1, 65_535)).min(1).describe("Ports of the DNS pods").default([53]),
       cidrs: z
-        .array(cidr().describe("An IPv4 address range"))
+        .array(cidr())
         .describe(
-          "addresses at which it answers without a pod, such as 169.254.20.10/32 of NodeLocal DNSCache; on its port 53",
+          "IPv4 ranges of resolvers outside the pod network, such as 169.254.20.10/32 for NodeLocal DNSCache. Port 53 is allowed",
         )
         .default([]),
     })
-    .describe("The cluster's DNS, for the network policies")
+    .describe("Where the network policies allow DNS queries")
     .prefault({}),
   protect: z.boolean().describe("Refuse to delete or replace namespaces and volumes").default(true),
   givenNamespaces: z
     .boolean()
     .describe(
-      "Somebody else makes the six namespaces `nx-*`: the program neither changes nor deletes them. For a new layer",
+      "Use six existing `nx-*` namespaces, which the program neither changes nor deletes. For new installations",
     )
     .default(false),
   takeOver: z
@@ -41,31 +41,29 @@ export const cluster = z.strictObject({
     .min(1, "is empty")
     .optional()
     .describe(
-      "ID of a data layer, or of a cluster, that this stack's state takes over. An update that needs it is refused with the ID, " +
-        "and the way on",
+      "ID of the data layer or cluster that this stack takes over. An update that requires it fails and prints the ID. See docs/existing-layer.md",
     ),
   clientPorts: z
     .enum(["specified", "authenticated"])
     .describe(
-      "Ports that other pods reach: those of the table in docs/specification.md, some of them without a login; or only " +
-        "those where clients log in (the poolers, Redis 6379, Kafka 9092, Typesense 8108), and each store's pods among themselves",
+      "Ports open to other pods. `specified`: those in docs/specification.md, some unauthenticated. `authenticated`: only the poolers, Redis 6379, Kafka 9092, Typesense 8108, and traffic within each store",
     )
     .default("specified"),
   apiServer: z
     .strictObject({
       cidrs: z
-        .array(cidr().describe("An IPv4 address range"))
+        .array(cidr())
         .min(1)
         .describe(
-          "its addresses behind the Service `kubernetes` (`kubectl get endpointslices kubernetes`), and those from which it calls webhooks. The default is all private addresses, and those of the Service where they are others",
+          "IPv4 ranges of the API server's endpoints (`kubectl get endpointslices kubernetes`) and of its webhook calls. Endpoints outside the default ranges are added to the default",
         )
         .default(apiServerDefaults.cidrs),
       ports: z
-        .array(count(1, 65_535).describe("A port"))
+        .array(count(1, 65_535))
         .min(1)
-        .describe("its ports at these addresses")
+        .describe("Ports of the API server's endpoints")
         .default(apiServerDefaults.ports),
     })
-    .describe("The API server, for the network policies of operators and their pods, the only ones that reach it")
+    .describe("Where the network policies let operators and their pods reach the API server")
     .prefault({}),
 });

@@ -22,12 +22,12 @@ export const debezium = z
       .array(captured)
       .min(1)
       .describe(
-        "Schemas, with all their present and future tables, and tables (`SCHEMA.TABLE`) to capture. A list of your own replaces the default one",
+        "Schemas (including future tables) and single tables (`SCHEMA.TABLE`) to capture. Your list replaces the default",
       )
       .default(schemas),
     stopCapturing: z
       .array(captured)
-      .describe("Schemas and tables that may leave `capture`. An update that would stop capturing any other is refused")
+      .describe("Schemas and tables that may be removed from `capture`. Removing any other is refused")
       .default([]),
     topicPrefix: z
       .string()
@@ -41,31 +41,31 @@ export const debezium = z
     numericFormat: z
       .enum(["string", "double", "precise"])
       .describe(
-        "Form of `numeric` values in events (`decimal.handling.mode`): text with every digit; a JSON number, which rounds; or base64 of the unscaled number, without its scale, and without NaN and Infinity. New events change at once, so consumers must read both forms first",
+        "Encoding of `numeric` values (`decimal.handling.mode`). `string` is exact, `double` rounds, and `precise` is base64 of the unscaled number, without scale, NaN or Infinity. A change applies immediately, so consumers must accept both encodings first",
       )
       .default("string"),
     compression: z
       .enum(["none", "gzip", "snappy", "lz4", "zstd"])
-      .describe("Codec of the events. KafkaJS has only `gzip` built in; librdkafka and Java clients have all")
+      .describe(
+        "Compression codec for events. KafkaJS supports only `gzip` out of the box; librdkafka and Java clients support all",
+      )
       .default("gzip"),
     maxEventSize: byteSize("64Ki", "1023Mi")
       .describe(
-        "Largest event, as JSON and before compression. It is larger than its row: `bytea` becomes base64, quotes and newlines become two characters, and a change of a row without primary key contains the row twice",
+        "Maximum size of an event as uncompressed JSON. An event is larger than its row: `bytea` becomes base64, quotes and newlines are escaped, and an update of a table without a primary key contains the row twice",
       )
       .default("32Mi"),
     badEvents: z
       .enum(["fail", "skip"])
       .describe(
-        "What an event does that Debezium cannot make, or that is larger than `maxEventSize`: `fail` stops all events until it is gone; `skip` logs and loses it, and is meant for the minutes it takes to pass over one row",
+        "Handling of an event that cannot be converted or exceeds `maxEventSize`. `fail` stops capture. `skip` logs and drops the event; use it only briefly, to get past one row",
       )
       .default("fail"),
     workers: count(1, 3)
-      .describe(
-        "Kafka Connect workers, on different nodes if possible. One of them runs the connector. When it is lost, another continues",
-      )
+      .describe("Number of Kafka Connect workers. One runs the connector, and another takes over if it fails")
       .default(1),
     heap: quantity()
-      .describe("JVM heap: at most three quarters of the memory limit, and at least 96Mi and 16 times `maxEventSize`")
+      .describe("JVM heap: at least 96Mi plus 16 times `maxEventSize`, and at most three quarters of the memory limit")
       .default("640Mi"),
     resources: resources("each Kafka Connect worker", { cpu: "250m", memory: "512Mi" }, { cpu: "1", memory: "2Gi" }),
     passwordVersion: z

@@ -4,13 +4,15 @@ import * as z from "zod";
 export const encryptionFields = {
   encryption: z
     .enum(["bucket", "AES256", "aws:kms"])
-    .describe("Encryption of all backups by the store: as the bucket is configured, or required for each object")
+    .describe(
+      "Server-side encryption of backups. `bucket` uses the bucket's default; the other values are requested for each object",
+    )
     .default("bucket"),
   kmsKeyId: z
     .string()
     .regex(/^[\w:/-]+$/, "is not the ID or ARN of a key")
     .optional()
-    .describe("Key for `encryption` `aws:kms`. The account's key for S3 if omitted"),
+    .describe("ID or ARN of the KMS key for `aws:kms`. Defaults to the account's S3 key"),
 };
 
 type Encryption = z.output<z.ZodObject<typeof encryptionFields>>;

@@ -15,7 +15,7 @@ export const images = z.strictObject({
     .default("ghcr.io/icoretech/pgbouncer-docker:1.24.1"),
   cloudNativePgPostgresql: image()
     .describe(
-      "PostgreSQL 17 for CloudNativePG. A new image is a rolling update that ends with a switchover; change no other setting of PostgreSQL with it",
+      "PostgreSQL 17 for CloudNativePG. A change triggers a rolling update and a switchover; do not change other PostgreSQL settings in the same update",
     )
     .default("ghcr.io/cloudnative-pg/postgresql:17.11-standard-trixie"),
   cloudNativePgPooler: image()
@@ -31,26 +31,26 @@ export const images = z.strictObject({
     .default("debezium/connect:3.0.0.Final"),
   node: image().describe("Node.js 24, which runs the search workers").default("node:24-alpine"),
   postgresqlExporter: image()
-    .describe("Exporter of PostgreSQL's metrics; not used with CloudNativePG, whose servers have their own")
+    .describe("PostgreSQL exporter. Not used with CloudNativePG")
     .default("quay.io/prometheuscommunity/postgres-exporter:v0.17.1"),
   pgbouncerExporter: image()
-    .describe("Exporter of PgBouncer's metrics; not used with CloudNativePG")
+    .describe("PgBouncer exporter. Not used with CloudNativePG")
     .default("quay.io/prometheuscommunity/pgbouncer-exporter:v0.10.2"),
-  redisExporter: image().describe("Exporter of Redis' metrics").default("oliver006/redis_exporter:v1.69.0"),
+  redisExporter: image().describe("Redis exporter").default("oliver006/redis_exporter:v1.69.0"),
   kafkaExporter: image()
-    .describe("Exporter of Kafka's metrics; not used with Strimzi, which has the same one in its own image")
+    .describe("Kafka exporter. Not used with Strimzi, which bundles it")
     .default("danielqsj/kafka-exporter:v1.9.0"),
   typesenseExporter: image()
-    .describe("Blackbox exporter, which asks Typesense whether it is healthy")
+    .describe("Blackbox exporter, which probes Typesense's health endpoint")
     .default("prom/blackbox-exporter:v0.26.0"),
   rclone: image().describe("rclone, which copies backups to the object store").default("rclone/rclone:1.75.2"),
   cloudNativePg: image()
-    .describe("CloudNativePG's operator, also the instance manager in its pods")
+    .describe("CloudNativePG operator and instance manager")
     .default("ghcr.io/cloudnative-pg/cloudnative-pg:1.30.2"),
   barmanCloud: image()
     .describe("Barman Cloud plugin of CloudNativePG")
     .default("ghcr.io/cloudnative-pg/plugin-barman-cloud:v0.14.0"),
   barmanCloudSidecar: image()
-    .describe("Sidecar of the Barman Cloud plugin, in the pods of PostgreSQL; also runs `nx-postgresql-watchdog`")
+    .describe("Barman Cloud sidecar of the PostgreSQL pods. Also runs `nx-postgresql-watchdog`")
     .default("ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.14.0"),
 });

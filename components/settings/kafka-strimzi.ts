@@ -11,10 +11,9 @@ const prefixes = (what: string) =>
         .regex(
           /^(\*|[A-Za-z0-9._-]{1,200})$/,
           "is neither a prefix of names (letters, digits, `.`, `_` and `-`) nor `*`",
-        )
-        .describe("A prefix of names, or `*` for all"),
+        ),
     )
-    .describe(`Prefixes of the names of ${what}`);
+    .describe(`Name prefixes of ${what}; \`*\` matches all`);
 
 /** What a user may do. Names that start with one of the prefixes. */
 export const kafkaAccess = z.strictObject({
@@ -26,7 +25,7 @@ export type KafkaAccess = z.output<typeof kafkaAccess>;
 
 const controllers = z
   .strictObject({
-    storage: quantity().describe("Size of each volume; can be increased, cannot be decreased").default("5Gi"),
+    storage: quantity().describe("Size of each volume; can only be increased").default("5Gi"),
     heap: byteSize("128Mi", "64Gi")
       .describe("JVM heap of each controller; at most three quarters of its memory limit")
       .default("512Mi"),
@@ -45,7 +44,7 @@ export const kafkaStrimzi = z
     version: z
       .string()
       .regex(/^\d+\.\d+\.\d+$/, "is not a version, such as 4.1.1")
-      .describe("Kafka's version; the operator's version must run it. A change restarts the nodes one by one")
+      .describe("Kafka version, which the operator must support. A change triggers a rolling restart")
       .default("4.1.1"),
     metadataVersion: z
       .string()
@@ -53,19 +52,19 @@ export const kafkaStrimzi = z
       .meta({ placeholder: "4.1-IV1" })
       .optional()
       .describe(
-        "`metadata.version`. That of `version` if omitted; cannot be decreased. Set the present one before an upgrade of Kafka, to be able to go back to the present version until you remove it",
+        "`metadata.version`; follows `version` by default and cannot be decreased. Pin the current value before a Kafka upgrade to keep a rollback possible",
       ),
     rackTopologyKey: labelKey()
       .describe(
-        "Label of nodes that names their zone: replicas of a partition are in different ones. All nodes need it",
+        "Node label for rack awareness, which spreads a partition's replicas over zones. Every node must have it",
       )
       .default("topology.kubernetes.io/zone"),
     access: kafkaAccess
       .describe(
-        "What `nx.STACK` may do, in addition to all with the topics of `kafka.topics` and reading Debezium's. Users of `kafka.users` without an `access` of their own may do the same",
+        "ACLs of `nx.STACK`, and the default for `kafka.users`. Access to `kafka.topics` and read access to Debezium's topics are always granted",
       )
       .prefault({}),
-    controllers: controllers.describe("The three KRaft controllers, which are not brokers").prefault({}),
+    controllers: controllers.describe("The three dedicated KRaft controllers").prefault({}),
     topicOperator: resources("the topic operator", { cpu: "50m", memory: "384Mi" }, { cpu: "500m", memory: "512Mi" }),
     userOperator: resources("the user operator", { cpu: "50m", memory: "384Mi" }, { cpu: "500m", memory: "512Mi" }),
     cruiseControl: resources("Cruise Control", { cpu: "100m", memory: "768Mi" }, { cpu: "1", memory: "1Gi" }),

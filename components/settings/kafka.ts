@@ -70,7 +70,7 @@ const userName = z
   .refine((name) => !name.startsWith("nx."), "starts with `nx.`, which is reserved for the data layer's users");
 
 const topic = z.strictObject({
-  partitions: count(1, 10_000).describe("Number of partitions; can be increased, cannot be decreased"),
+  partitions: count(1, 10_000).describe("Number of partitions; can only be increased"),
   replicationFactor: count(1, 100)
     .describe("Replicas of each partition; with `statefulset`, cannot be changed later")
     .default(3),
@@ -82,7 +82,7 @@ const topic = z.strictObject({
 
 const user = z.strictObject({
   passwordVersion: count(1, 1_000_000).describe("Increase it to generate a new password").default(1),
-  access: kafkaAccess.optional().describe("What the user may do, with `strimzi`. As `kafka.strimzi.access` if omitted"),
+  access: kafkaAccess.optional().describe("ACLs of the user, with `strimzi`. Defaults to `kafka.strimzi.access`"),
 });
 
 export const kafka = z
@@ -90,15 +90,15 @@ export const kafka = z
     implementation: z
       .enum(["statefulset", "strimzi"])
       .describe(
-        "Who runs Kafka: StatefulSets of this program, or the Strimzi operator (docs/kafka-on-strimzi.md). Cannot be changed while there is data",
+        "Run Kafka as a plain StatefulSet or with the Strimzi operator (docs/kafka-on-strimzi.md). Cannot be changed once there is data",
       )
       .default("statefulset"),
     brokers: count(3, 100)
       .describe(
-        "Number of brokers. With `statefulset`, the first three are also controllers, and it can only be increased: before decreasing it, move the partitions with `kafka-reassign-partitions.sh`. With `strimzi`, Cruise Control moves the partitions",
+        "Number of brokers. With `statefulset`, the first three are also controllers, and you must move partitions with `kafka-reassign-partitions.sh` before scaling down. With `strimzi`, Cruise Control moves them",
       )
       .default(3),
-    storage: quantity().describe("Size of each volume; can be increased, cannot be decreased").default("10Gi"),
+    storage: quantity().describe("Size of each volume; can only be increased").default("10Gi"),
     heap: byteSize("128Mi", "64Gi")
       .describe("JVM heap of each broker; at most three quarters of its memory limit")
       .default("1Gi"),
@@ -107,7 +107,7 @@ export const kafka = z
     segmentBytes: byteSize("1Mi", "2047Mi").describe("`log.segment.bytes`").default("1Gi"),
     maxMessageBytes: byteSize("1Mi", "1Gi")
       .describe(
-        "`message.max.bytes`: largest message, or compressed batch of messages, of every topic without a `max.message.bytes` of its own. At least 1Mi more than `debezium.maxEventSize`",
+        "`message.max.bytes`: maximum size of a message or compressed batch, unless the topic overrides it. Must exceed `debezium.maxEventSize` by at least 1Mi",
       )
       .default("33Mi"),
     partitions: count(1, 10_000).describe("`num.partitions`: default number of partitions of a topic").default(3),
@@ -116,16 +116,14 @@ export const kafka = z
     users: z
       .record(userName, user)
       .describe(
-        "Additional users by name: `{passwordVersion, access}`. Each has a password in the Secret `nx-kafka-user-NAME` in `nx-backend`. Removed users can no longer log in",
+        "Additional users by name. Each password is in the Secret `nx-kafka-user-NAME` in `nx-backend`. Removing a user revokes its login",
       )
       .default({}),
     topics: z
       .record(topicName, topic)
-      .describe(
-        "Topics by name: `{partitions, replicationFactor, config}`. They are created and updated, never deleted",
-      )
+      .describe("Topics by name. The program creates and updates topics, but never deletes them")
       .default({}),
-    strimzi: kafkaStrimzi.describe("Only with `strimzi`").prefault({}),
+    strimzi: kafkaStrimzi.describe("Settings for `implementation: strimzi`").prefault({}),
   })
   .superRefine(heapFitsMemoryLimit(128))
   .superRefine((given, context) => {

@@ -18,42 +18,39 @@ const alertName = z.string().superRefine((name, context) => {
 });
 
 const alerts = z.strictObject({
-  off: z
-    .array(alertName.describe("Name of an alert"))
-    .describe("those that this stack does not have, by name; docs/monitoring.md lists all")
-    .default([]),
+  off: z.array(alertName).describe("Names of alerts to disable; docs/monitoring.md lists all").default([]),
   consumerLag: count(1, 1_000_000_000)
-    .describe("limit of `BanaKafkaConsumerLag`: messages that a consumer group may be behind in a topic")
+    .describe("Threshold of `BanaKafkaConsumerLag`, in messages per consumer group and topic")
     .default(10_000),
   connections: percentage()
-    .describe("limit of `BanaPostgresqlConnectionsUsed`: percent of `max_connections`")
+    .describe("Threshold of `BanaPostgresqlConnectionsUsed`, in percent of `max_connections`")
     .default(85),
-  redisMemory: percentage().describe("limit of `BanaRedisMemoryUsed`: percent of `redis.maxmemory`").default(85),
+  redisMemory: percentage().describe("Threshold of `BanaRedisMemoryUsed`, in percent of `redis.maxmemory`").default(85),
   volumeDays: duration("days", 1, 30)
-    .describe("limit of `BanaVolumeFull`: days in which a volume would be full if it goes on as in the last six hours")
+    .describe("Threshold of `BanaVolumeFull`: days until a volume is full, extrapolated from the last six hours")
     .default(4),
 });
 
 export const monitoring = z.strictObject({
   namespace: objectName()
     .optional()
-    .describe("Namespace of your Prometheus. Without it, there are no exporters, and no port is opened for metrics"),
-  podLabels: labels().describe("Labels of Prometheus' pods; `{}` allows all pods of its namespace"),
+    .describe("Namespace of your Prometheus. Setting it deploys the exporters and opens their ports to that namespace"),
+  podLabels: labels().describe("Labels of the Prometheus pods that may scrape; `{}` allows the whole namespace"),
   discovery: z
     .enum(["pod-monitors", "annotations"])
     .optional()
     .describe(
-      "How Prometheus finds the metrics: PodMonitors and a PrometheusRule, for the Prometheus operator; or annotations `prometheus.io/scrape` of Services, and a ConfigMap with the rules. The default is what the cluster knows",
+      "`pod-monitors` creates PodMonitors and a PrometheusRule. `annotations` sets `prometheus.io/scrape` on Services and puts the rules in a ConfigMap. Defaults to `pod-monitors` if the cluster has the Prometheus operator's API",
     ),
   labels: labels().describe(
-    "Labels of the PodMonitors and the PrometheusRule, if your Prometheus selects them, such as `release: kube-prometheus-stack`",
+    "Labels by which your Prometheus selects PodMonitors and rules, such as `release: kube-prometheus-stack`",
   ),
   runbooks: z
     .string()
     .min(1, "is empty")
-    .describe("Where who is called finds docs/on-call.md: alerts link to its sections")
+    .describe("Base URL of the runbook that alerts link to: your copy of docs/on-call.md")
     .default("docs/on-call.md"),
-  alerts: alerts.describe("Alerts").prefault({}),
+  alerts: alerts.prefault({}),
   resources: resources("each exporter", { cpu: "10m", memory: "32Mi" }, { cpu: "500m", memory: "128Mi" }),
   passwordVersion: passwordVersion("nx_metrics"),
 });

@@ -15,13 +15,11 @@ const toleration = z.strictObject({
 });
 
 const nodes = z.strictObject({
-  count: count(1, 1000).describe("their number"),
-  cpu: quantity()
-    .meta({ placeholder: "3500m" })
-    .describe("allocatable CPU of each, without the requests of all other pods"),
+  count: count(1, 1000).describe("Number of nodes"),
+  cpu: quantity().meta({ placeholder: "3500m" }).describe("Allocatable CPU per node, minus the requests of other pods"),
   memory: quantity()
     .meta({ placeholder: "14Gi" })
-    .describe("allocatable memory of each, without the requests of all other pods"),
+    .describe("Allocatable memory per node, minus the requests of other pods"),
 });
 
 const nodePool = (name: string) =>
@@ -29,10 +27,10 @@ const nodePool = (name: string) =>
     .strictObject({
       nodeSelector: z
         .record(labelKey(), labelValue())
-        .describe("node labels that pods require; `{}` allows any node")
+        .describe("Node selector of the pods; `{}` allows any node")
         .default({ "node.kubernetes.io/pool": name }),
-      tolerations: z.array(toleration).describe("node taints that pods tolerate").default([]),
-      nodes: nodes.optional().describe("nodes to check the requests against (capacity.md), if declared"),
+      tolerations: z.array(toleration).describe("Tolerations of the pods").default([]),
+      nodes: nodes.optional().describe("Optional size of the pool, which enables the check in docs/capacity.md"),
     })
     .prefault({});
 
@@ -46,8 +44,8 @@ export function sameNodes(a: NodeLabels, b: NodeLabels): boolean {
 
 export const nodePools = z
   .strictObject({
-    stateful: nodePool("stateful").describe("Pool of the data stores"),
-    default: nodePool("default").describe("Pool of operators and initialization Jobs"),
+    stateful: nodePool("stateful").describe("Node pool for the data stores"),
+    default: nodePool("default").describe("Node pool for operators, exporters and Jobs"),
   })
   .superRefine(({ stateful, default: other }, context) => {
     if (stateful.nodes === undefined || other.nodes === undefined) return;

@@ -44,16 +44,14 @@ const credentials = z
     secret: objectName()
       .optional()
       .describe(
-        "name of a Secret, in `nx-persistent`, `nx-broker` and `nx-search`, with the keys `accessKeyId` and `secretAccessKey`, which the program does not create",
+        "Existing Secret with `accessKeyId` and `secretAccessKey`, in each of `nx-persistent`, `nx-broker` and `nx-search`",
       ),
-    accessKeyId: secretText().describe("access key; set it with `--secret`"),
-    secretAccessKey: secretText().describe("secret key; set it with `--secret`"),
+    accessKeyId: secretText().describe("Access key ID; set it with `--secret`"),
+    secretAccessKey: secretText().describe("Secret access key; set it with `--secret`"),
     inheritFromIAMRole: z
       .boolean()
       .optional()
-      .describe(
-        "log in as the IAM role of the pods' service accounts, in place of keys: `pods.serviceAccount.annotations` names it",
-      ),
+      .describe("Authenticate with the IAM role named in `pods.serviceAccount.annotations`"),
   })
   .superRefine((given, context) => {
     const { secret, accessKeyId, secretAccessKey, inheritFromIAMRole = false } = given;
@@ -85,9 +83,9 @@ const credentials = z
 
 const access = z
   .strictObject({
-    cidrs: z.array(cidr()).min(1).optional().describe("ranges of its addresses, if they are not on the internet"),
-    namespace: objectName().optional().describe("namespace of its pods, if it runs in this Kubernetes cluster"),
-    port: count(1, 65535).optional().describe("port that its pods listen on, with `namespace`"),
+    cidrs: z.array(cidr()).min(1).optional().describe("IPv4 ranges of an object store on a private network"),
+    namespace: objectName().optional().describe("Namespace of an object store inside the cluster"),
+    port: count(1, 65535).optional().describe("Container port of an object store inside the cluster"),
   })
   .superRefine(({ cidrs, namespace, port }, context) => {
     if (cidrs !== undefined && namespace !== undefined) {
@@ -109,13 +107,13 @@ const access = z
 /** Where backups go: one S3 bucket for all stores, each below a directory of its own. */
 export const objectStore = z
   .strictObject({
-    bucket: bucketName.optional().describe("Name of the bucket, which must exist. No backups without it"),
+    bucket: bucketName.optional().describe("Name of an existing bucket. Without it, no backups are taken"),
     endpoint: origin("https://s3.example.com:9000", "the store's belongs in objectStore.credentials")
       .optional()
-      .describe("URL of the S3 service, without path. Amazon S3 of `region` if omitted"),
+      .describe("URL of the S3 service, without a path. Defaults to Amazon S3 in `region`"),
     virtualHosted: z
       .boolean()
-      .describe("Put the bucket's name before the host of `endpoint`, for a store that has no path-style addresses")
+      .describe("Use virtual-hosted-style URLs instead of path-style URLs with `endpoint`")
       .default(false),
     ...encryptionFields,
     region: z
@@ -123,32 +121,28 @@ export const objectStore = z
       .regex(/^[a-z0-9-]{1,64}$/, "is not a region, such as eu-central-1")
       .describe("Region of the bucket")
       .default("us-east-1"),
-    path: prefix
-      .describe("Directory in the bucket. Two data layers must not share one: each refuses the other's")
-      .default(""),
+    path: prefix.describe("Key prefix in the bucket. A prefix that another data layer uses is refused").default(""),
     takeOver: z
       .string()
       .regex(/^[0-9a-f]{16}$/, "is not the ID of a data layer: 16 hexadecimal digits, which the error message names")
       .optional()
       .describe(
-        "ID of a data layer that no longer exists and whose backups are in `path`: this one takes them over, to recover them. See docs/backups.md",
+        "ID of a lost data layer whose backups in `path` this one takes over, for disaster recovery. See docs/backups.md",
       ),
     caSecret: objectName()
       .optional()
       .describe(
-        "Name of a Secret, in `nx-persistent`, `nx-broker` and `nx-search`, whose key `ca.crt` has the certificate authority of `endpoint`, if it is not a public one",
+        "Existing Secret with the private CA of `endpoint` in `ca.crt`, in each of `nx-persistent`, `nx-broker` and `nx-search`",
       ),
     httpProxy: origin("http://proxy.example.com:3128", "the proxy must let pods through without one")
       .optional()
       .describe(
-        "URL of the HTTP proxy on the way to the store. `access` then says where pods reach the proxy; everywhere on its port, if all are omitted",
+        "URL of an HTTP proxy for the object store. `access` then describes the proxy, and defaults to any address on its port",
       ),
-    credentials: credentials
-      .describe("Login, needed with `bucket`: the name of a Secret, both keys, or a role")
-      .prefault({}),
+    credentials: credentials.describe("Required with `bucket`: a Secret, both keys, or an IAM role").prefault({}),
     access: access
       .describe(
-        "Where network policies let pods reach the store; the internet, on the port of `endpoint`, if all are omitted",
+        "Where the network policies let pods reach the object store. Defaults to public addresses on the port of `endpoint`",
       )
       .prefault({}),
   })

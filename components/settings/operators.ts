@@ -77,29 +77,29 @@ export function fits({ fits: [from, below] }: Releases, version: string): boolea
 /** The range in words. */
 export const range = ({ fits: [from, below] }: Releases): string => `at least ${from} and below ${below}`;
 
-const operator = (releases: Releases, version: string) =>
+const operator = (releases: Releases, version: string, caveat = "") =>
   z.strictObject({
     mode: z
       .enum(["install", "existing"])
       .describe(
-        "`install` installs it in `cnpg-system`; `existing` expects that it runs already, and checks its CRDs and version before anything is changed",
+        "`install` deploys it to `cnpg-system`. `existing` uses your installation, after checking its CRDs and version",
       )
       .default("install"),
     version: z
       .string()
       .regex(semver, "is not a version, such as 1.30.0")
-      .describe(`version to install: ${range(releases)}`)
+      .describe(`Version to install: ${range(releases)}${caveat}`)
       .default(version),
     manifest: z
       .string()
       .min(1)
       .optional()
-      .describe("URL or path of its release manifest. Default: the project's release of `version`"),
+      .describe("URL or path of the release manifest. Defaults to the upstream release of `version`"),
     sha256: z
       .string()
       .regex(/^[0-9a-f]{64}$/, "is not a SHA-256: 64 hexadecimal digits in lower case")
       .optional()
-      .describe("SHA-256 of the manifest. Required for a version that this project does not know"),
+      .describe("SHA-256 of the manifest. Required for versions without a built-in checksum"),
   });
 
 /** Checks of an operator alone. */
@@ -139,15 +139,15 @@ function versionIsUsable(releases: Releases) {
 
 export const operators = z
   .strictObject({
-    cloudNativePg: operator(cloudNativePgReleases, "1.30.2")
+    cloudNativePg: operator(cloudNativePgReleases, "1.30.2", ". A new data layer requires at least 1.30.1")
       .extend({
-        namespace: objectName().describe("namespace of an existing operator").default(operatorsNamespace),
+        namespace: objectName().describe("Namespace of an existing operator").default(operatorsNamespace),
         deployment: objectName()
-          .describe("name of an existing operator's Deployment; Helm names it `cnpg-cloudnative-pg`")
+          .describe("Deployment of an existing operator; the Helm chart names it `cnpg-cloudnative-pg`")
           .default("cnpg-controller-manager"),
         replicas: count(1, 5)
           .describe(
-            "number of pods; one of them leads. All of them answer the webhooks, without which no Cluster can change",
+            "Number of operator pods. One is the leader; all serve the webhooks that changes to a Cluster require",
           )
           .default(2),
         resources: resources(
@@ -157,7 +157,6 @@ export const operators = z
         ),
       })
       .superRefine(versionIsUsable(cloudNativePgReleases))
-      .describe("CloudNativePG")
       .prefault({}),
     barmanCloud: operator(barmanCloudReleases, "0.14.0")
       .extend({
@@ -165,38 +164,36 @@ export const operators = z
           .string()
           .min(1)
           .describe(
-            "who makes the certificates between operator and plugin: `cert-manager` (see `operators.certManager`), or the path of a folder with `server.crt`, `server.key`, `client.crt` and `client.key` (PEM)",
+            "Source of the mTLS certificates for operator and plugin: `cert-manager`, or a directory with the PEM files `server.crt`, `server.key`, `client.crt` and `client.key`",
           )
           .default("cert-manager"),
         resources: resources("the plugin", { cpu: "50m", memory: "64Mi" }, { cpu: "500m", memory: "256Mi" }),
       })
       .superRefine(versionIsUsable(barmanCloudReleases))
-      .describe("The Barman Cloud plugin")
       .prefault({}),
     certManager: operator(certManagerReleases, "1.21.3")
       .extend({
         mode: z
           .enum(["install", "existing"])
           .describe(
-            "`install` installs it in `cert-manager`, if it makes the certificates of the Barman Cloud plugin; `existing` expects that it runs already, and checks its CRDs before anything is changed",
+            "`install` deploys it to `cert-manager` if the Barman Cloud plugin needs it. `existing` uses your installation, after checking its CRDs",
           )
           .default("existing"),
-        replicas: count(1, 5).describe("number of pods of each of its three Deployments").default(2),
+        replicas: count(1, 5).describe("Replicas of each of the three Deployments").default(2),
         resources: resources("each pod", { cpu: "25m", memory: "64Mi" }, { cpu: "500m", memory: "256Mi" }),
       })
       .superRefine(versionIsUsable(certManagerReleases))
-      .describe("cert-manager")
       .prefault({}),
     strimzi: operator(strimziReleases, "1.0.1")
       .extend({
         mode: z
           .enum(["install", "existing"])
           .describe(
-            "`install` installs it in `strimzi`, and needs `sha256`; `existing` expects that it runs already and watches `nx-broker`, and checks its CRDs before anything is changed",
+            "`install` deploys it to `strimzi` and requires `sha256`. `existing` uses your installation, which must watch `nx-broker`, after checking its CRDs",
           )
           .default("existing"),
-        namespace: objectName().describe("namespace of an existing operator").default(strimziNamespace),
-        replicas: count(1, 5).describe("number of pods; one of them leads").default(2),
+        namespace: objectName().describe("Namespace of an existing operator").default(strimziNamespace),
+        replicas: count(1, 5).describe("Number of operator pods. One is the leader").default(2),
         resources: resources(
           "each pod of the operator",
           { cpu: "100m", memory: "384Mi" },
@@ -213,7 +210,6 @@ export const operators = z
           params: { suggestion: strimziNamespace },
         });
       })
-      .describe("Strimzi")
       .prefault({}),
   })
   .superRefine(({ cloudNativePg, barmanCloud }, context) => {

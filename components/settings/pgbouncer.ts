@@ -21,18 +21,18 @@ export const pgbouncer = z
     maxDatabaseConnections: count(1, 10_000).describe("`max_db_connections`").default(50),
     sessionPoolSize: count(1, 10_000)
       .describe(
-        "Server connections of each pod for `nx_seller_core_session`, the session-pooled database: each client keeps one until it disconnects",
+        "Server connections per pod for the session-mode database `nx_seller_core_session`. A client holds one until it disconnects",
       )
       .default(10),
     otherDatabasesPoolSize: count(1, 10_000)
       .describe(
-        "Server connections of each pod for each database other than `nx_seller_core`; as many are counted for all of them together",
+        "Server connections per pod for each database other than `nx_seller_core`. The connection budget counts one such pool",
       )
       .default(5),
     resetSession: z
       .boolean()
       .describe(
-        "Whether a transaction leaves nothing to the next client of its server connection (`server_reset_query_always`): settings, advisory locks, prepared statements, temporary tables. docs/pooling.md has the price",
+        "Reset settings, advisory locks, prepared statements and temporary tables after every transaction (`server_reset_query_always`). See docs/pooling.md for the cost",
       )
       .default(true),
     serverLifetime: seconds(1)
@@ -42,12 +42,12 @@ export const pgbouncer = z
       .default(30),
     idleTransactionTimeout: seconds(0)
       .describe(
-        "`idle_transaction_timeout` in seconds: disconnects a client that leaves its transaction idle. 0: never",
+        "`idle_transaction_timeout`: seconds before a client that is idle in a transaction is disconnected; 0 disables it",
       )
       .default(30),
     queryWaitTimeout: seconds(0)
       .describe(
-        "`query_wait_timeout` in seconds: disconnects a client that waits for a server connection. 0: never. Longer than `idleTransactionTimeout`, so that idle transactions end before others fail for them",
+        "`query_wait_timeout`: seconds a client may wait for a server connection; 0 disables it. Must exceed `idleTransactionTimeout`, so that idle transactions end first",
       )
       .default(120),
   })

@@ -21,15 +21,15 @@ export const postgresqlBackup = z
   .strictObject({
     enabled: z
       .boolean()
-      .describe("Archive WAL and take base backups into `objectStore`. Only with `implementation` `cloudnative-pg`")
+      .describe("Write base backups and the WAL archive to `objectStore`. Only with `cloudnative-pg`")
       .default(true),
     schedule: schedule("six")
-      .describe("When base backups are taken: second, minute, hour, day of month, month and day of week, in UTC")
+      .describe(
+        "Cron schedule of base backups in UTC, with six fields: second, minute, hour, day of month, month, day of week",
+      )
       .default("0 0 2 * * *"),
     retention: retention
-      .describe(
-        "Time back to which the data can be recovered; older base backups and their WAL are deleted from the store",
-      )
+      .describe("Point-in-time recovery window. Base backups and WAL that it does not need are deleted")
       .default("30d"),
     compression: z
       .enum(["none", "gzip", "bzip2", "lz4", "snappy"])
@@ -37,22 +37,20 @@ export const postgresqlBackup = z
       .default("gzip"),
     encryption: encryptionFields.encryption.describe("Alias of `objectStore.encryption`"),
     kmsKeyId: encryptionFields.kmsKeyId.describe("Alias of `objectStore.kmsKeyId`"),
-    parallel: count(1, 32)
-      .describe("Parts of a base backup, and WAL files, that are transferred at the same time")
-      .default(2),
+    parallel: count(1, 32).describe("Number of parallel transfers for base backups and WAL files").default(2),
     archiveTimeout: duration("seconds", 10, 86_400)
       .describe(
-        "`archive_timeout` in seconds: changes reach the store after this time at the latest, so a lost cluster loses no more. Each archived file has 16 MB before compression",
+        "`archive_timeout` in seconds, which sets the RPO for the loss of all instances. Each WAL file takes 16 MB before compression",
       )
       .default(300),
     maxAge: duration("hours", 1, 10_000)
       .describe("Hours after which `npm run backups` reports the last base backup as too old")
       .default(26),
     maxWalAge: duration("minutes", 1, 10_000)
-      .describe("Minutes after which `npm run backups` and `npm run status` report WAL that is not archived as too old")
+      .describe("Minutes after which `npm run backups` and `npm run status` report unarchived WAL")
       .default(15),
     resources: resources(
-      "the sidecar of each instance, which archives WAL and takes base backups",
+      "each instance's backup sidecar",
       { cpu: "100m", memory: "128Mi" },
       { cpu: "1", memory: "512Mi" },
     ),

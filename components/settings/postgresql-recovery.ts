@@ -67,14 +67,14 @@ const targets = ["targetTime", "targetLsn", "latest"] as const;
 
 const recovery = z
   .strictObject({
-    from: z.string().describe("cluster whose backups are read"),
-    targetTime: targetTime.optional().describe("the last moment to recover, in RFC 3339 format with its zone"),
+    from: z.string().describe("Cluster whose backups to restore. Also set exactly one of the three targets"),
+    targetTime: targetTime.optional().describe("Target of point-in-time recovery, in RFC 3339 format with a time zone"),
     targetLsn: z
       .string()
       .regex(/^[0-9A-F]{1,8}\/[0-9A-F]{1,8}$/i, "is not a log sequence number, such as 0/5000060")
       .optional()
-      .describe("the last position of the WAL to recover"),
-    latest: z.literal(true).optional().describe("recover all that is archived"),
+      .describe("Target log sequence number (LSN)"),
+    latest: z.literal(true).optional().describe("Recover to the end of the WAL archive"),
   })
   .superRefine((given, context) => {
     const set = targets.filter((target) => given[target] !== undefined);
@@ -102,7 +102,7 @@ export const clusterSettings = {
   recovery: z
     .record(recoveredName, recovery)
     .describe(
-      "PostgreSQL clusters made from backups, by name: `{from, targetTime | targetLsn | latest}`. Each runs beside the cluster it was made from. See docs/backups.md",
+      "PostgreSQL clusters to recover from backups, by name. Each runs alongside its source. See docs/backups.md",
     )
     .default({}),
   active: z
@@ -112,7 +112,7 @@ export const clusterSettings = {
   retired: z
     .record(z.string(), z.enum(["stopped", "deleted"]))
     .describe(
-      "PostgreSQL clusters that are no longer needed, by name: first `stopped`, which keeps the volumes, then, in a later update, `deleted`. The backups stay",
+      "PostgreSQL clusters to retire, by name. Set `stopped` first, which keeps the volumes, and `deleted` in a later update. Backups are kept",
     )
     .default({}),
 };

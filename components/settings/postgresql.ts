@@ -22,49 +22,49 @@ export const postgresql = z
     implementation: z
       .enum(postgresqlImplementations)
       .describe(
-        "What runs PostgreSQL: StatefulSets of this program, one primary and one replica; or a cluster of the operator CloudNativePG, with failover. It cannot be changed once there is data: docs/move-postgresql.md describes the move",
+        "`statefulset` runs a primary and a replica with manual failover; `cloudnative-pg` uses the operator, with automatic failover. Cannot be changed once there is data: see docs/move-postgresql.md",
       )
       .default("statefulset"),
     instances: count(1, 20)
-      .describe("Number of servers, one of which is the primary. Only with `cloudnative-pg`")
+      .describe("Number of instances, including the primary. Only with `cloudnative-pg`")
       .default(defaultInstances),
     synchronousReplicas: count(0, 18)
       .describe(
-        "Number of replicas that must have a commit before it is acknowledged, any of them. With 1, a failover loses no acknowledged commit, and writes stop while no replica is reachable; 0 replicates asynchronously. Only with `cloudnative-pg`",
+        "Replicas that must confirm each commit (quorum-based synchronous replication). With 1, a failover loses no acknowledged commit (RPO 0), but writes block while no replica is reachable. 0 is asynchronous. Only with `cloudnative-pg`",
       )
       .default(defaultSynchronousReplicas),
     spread: z
       .enum(["required", "preferred"])
       .describe(
-        "Whether every server must have a node of its own, or only if possible. In both cases servers are spread over zones if possible. Only with `cloudnative-pg`",
+        "Pod anti-affinity: whether each instance requires or only prefers a node of its own. Separate zones are always preferred. Only with `cloudnative-pg`",
       )
       .default("required"),
     primaryServer: z
       .enum(serverNames)
       .describe(
-        "Only with `statefulset`: server that is the primary; the other one is the standby. A change switches the roles: the primary steps down, and the standby is promoted after it has received all commits",
+        "Server that acts as the primary. A change triggers a switchover without data loss. Only with `statefulset`",
       )
       .default(serverNames[0]),
     otherServerLost: z
       .boolean()
       .describe(
-        "Only with `statefulset`: set it when the other server is lost: stops that server and force-promotes `primaryServer`, which loses what was not replicated",
+        "Force a failover: stop the other server and promote `primaryServer`. Unreplicated commits are lost. Only with `statefulset`",
       )
       .default(false),
-    storage: quantity().describe("Size of each volume; can be increased, cannot be decreased").default("20Gi"),
+    storage: quantity().describe("Size of each volume; can only be increased").default("20Gi"),
     maxSlotWalKeepSize: postgresqlSize()
       .describe(
-        "`max_slot_wal_keep_size`: WAL kept for a replica that is down; at most half of `storage`, to keep the volume from filling",
+        "`max_slot_wal_keep_size`: maximum WAL retained for a replication slot. At most half of `storage`, so that WAL cannot fill the volume",
       )
       .default("8GB"),
-    walKeepSize: postgresqlSize().describe("`wal_keep_size`: WAL always kept").default("512MB"),
+    walKeepSize: postgresqlSize().describe("`wal_keep_size`: minimum WAL retained").default("512MB"),
     sharedBuffers: postgresqlSize().describe("`shared_buffers`").default("512MB"),
     effectiveCacheSize: postgresqlSize().describe("`effective_cache_size`").default("1536MB"),
     workMem: postgresqlSize().describe("`work_mem`").default("8MB"),
     maintenanceWorkMem: postgresqlSize().describe("`maintenance_work_mem`").default("128MB"),
     maxConnections: count(20, 10_000).describe("`max_connections` of primary and replica").default(100),
     primary: resources(
-      "the primary; with `cloudnative-pg` of every server",
+      "the primary, or of every instance with `cloudnative-pg`",
       { cpu: "500m", memory: "1Gi" },
       { cpu: "2", memory: "4Gi" },
     ),

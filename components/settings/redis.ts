@@ -10,7 +10,7 @@ const dataShare = 0.75;
 
 export const redis = z
   .strictObject({
-    masters: count(3, 100).describe("Number of masters; can be increased online, cannot be decreased").default(3),
+    masters: count(3, 100).describe("Number of masters; can be increased online, but not decreased").default(3),
     replicasPerMaster: count(0, 5)
       .describe(
         "Replicas of each master, on other nodes if possible. With 0, a master's keys are unavailable while it is down",
@@ -18,10 +18,10 @@ export const redis = z
       .default(0),
     minReplicasToWrite: count(0, 5)
       .describe(
-        "`min-replicas-to-write`: a master refuses writes unless so many replicas answered it in the last ten seconds. docs/production.md has the reason and the price",
+        "`min-replicas-to-write`: a master rejects writes unless this many replicas responded in the last ten seconds. See docs/production.md for the trade-off",
       )
       .default(0),
-    storage: quantity().describe("Size of each volume; can be increased, cannot be decreased").default("5Gi"),
+    storage: quantity().describe("Size of each volume; can only be increased").default("5Gi"),
     maxmemory: redisSize()
       .describe("`maxmemory` of each node; at most three quarters of its memory limit. A full node refuses writes")
       .default("256mb"),

@@ -65,7 +65,7 @@ function problemOf(value: string, form: Form): Problem | undefined {
   };
 }
 
-/** When something happens again and again, in the form of cron. */
+/** A cron schedule. */
 export const schedule = (form: Form) =>
   z.string().superRefine((value, context) => {
     const problem = problemOf(value, form);

@@ -23,18 +23,18 @@ import { typesense } from "./typesense.ts";
 export const settingsSchema = z
   .strictObject({
     cluster: cluster.describe("The Kubernetes cluster").prefault({} as z.input<typeof cluster>),
-    nodePools: nodePools.describe("Where pods may run").prefault({}),
-    pods: pods.describe("What all pods get, those of operators included").prefault({}),
+    nodePools: nodePools.describe("Node selectors, tolerations and node sizes").prefault({}),
+    pods: pods.describe("Settings for all pods, including those of operators").prefault({}),
     images: images.describe("Container images").prefault({}),
     objectStore: objectStore.describe("The S3 bucket for backups of all stores").prefault({}),
-    operators: operators.describe("Operators that run stores. They take effect only if a store uses them").prefault({}),
+    operators: operators.describe("Operators. Each one's settings apply only if a store uses it").prefault({}),
     postgresql: postgresql.describe("PostgreSQL").prefault({}),
     pgbouncer: pgbouncer.describe("PgBouncer").prefault({}),
     redis: redis.describe("Redis Cluster").prefault({}),
     kafka: kafka.describe("Kafka").prefault({}),
     typesense: typesense.describe("Typesense").prefault({}),
-    debezium: debezium.describe("Debezium, change data capture").prefault({}),
-    search: search.describe("Collections of Typesense that follow the database").prefault({}),
+    debezium: debezium.describe("Change data capture with Debezium").prefault({}),
+    search: search.describe("Typesense collections that are kept in sync with the database").prefault({}),
     monitoring: monitoring.describe("Metrics, alerts and dashboards").prefault({}),
   })
   .superRefine(implementationsFit)

@@ -74,10 +74,12 @@ export const search = z.strictObject({
   collections: z
     .record(alias, collection)
     .describe(
-      "Collections by the alias that applications search: `{documents, fields, changes}`, see [search.md](search.md). Without one, nothing of this section is deployed",
+      "Collections by alias: `{documents, fields, changes}`, see docs/search.md. The workers are deployed only if there is at least one",
     )
     .default({}),
-  comparisonHour: count(0, 23).describe("Hour, in UTC, at which collections are compared with their views").default(2),
+  comparisonHour: count(0, 23)
+    .describe("Hour (UTC) of the daily comparison of each collection with its table or view")
+    .default(2),
   resources: resources("each of the two workers", { cpu: "50m", memory: "128Mi" }, { cpu: "1", memory: "512Mi" }),
   passwordVersion: z
     .strictObject({

@@ -17,10 +17,10 @@ const replicas = count(1, 5).superRefine((given, context) => {
 export const typesense = z.strictObject({
   replicas: replicas
     .describe(
-      "Number of nodes, odd. Several nodes replicate with Raft; their number can be increased, cannot be decreased. To go from one to several, delete the node with its volume first and rebuild the collections",
+      "Number of nodes, which must be odd. A Raft cluster can grow but not shrink. To scale up from a single node, first delete it and its volume, then rebuild the collections",
     )
     .default(1),
-  storage: quantity().describe("Size of each volume; can be increased, cannot be decreased").default("5Gi"),
+  storage: quantity().describe("Size of each volume; can only be increased").default("5Gi"),
   resources: resources("each node", { cpu: "200m", memory: "512Mi" }, { cpu: "1", memory: "2Gi" }),
   passwordVersion: apiKeyVersion(),
   backup: backupJobs("the collections", "30 3 * * *").prefault({}),

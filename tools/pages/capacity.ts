@@ -42,7 +42,7 @@ function nodesTable(workloads: readonly Workload[]): string {
     const counts = needed === undefined ? ["too small", "too small"] : [String(needed), String(needed + 1)];
     return [`${cores(size.cpu)} CPU, ${bytes(size.memory)}`, ...counts];
   });
-  return table([["Each node has for these pods", "Nodes needed", "With one to lose"], ...rows]);
+  return table([["Available per node", "Nodes needed", "With one spare (N+1)"], ...rows]);
 }
 
 function poolSection({ names, nodeSelector, workloads }: Pool): string {

@@ -25,11 +25,20 @@ export const alerts = (): readonly Alert[] =>
     return found;
   });
 
-/** A summary without the values that Prometheus fills in. */
+/** What a value is, by the template function that formats it. */
+const units: Readonly<Record<string, string>> = {
+  humanize1024: "size",
+  humanizeDuration: "duration",
+  humanizePercentage: "percentage",
+};
+
+/** A summary with named placeholders for what Prometheus fills in. */
 const plain = (summary: string) =>
-  summary.replace(/\{\{ \$(?:labels\.)?(\w+)[^}]*\}\}/g, (_, name: string) =>
-    name === "value" ? "N" : name.toUpperCase(),
-  );
+  summary
+    .replaceAll(/\{\{ \$labels\.(\w+) \}\}/g, code("<$1>"))
+    .replaceAll(/\{\{ \$value[ |]*(\w*) \}\}B?/g, (_, format: string) => code(`<${units[format] ?? "count"}>`))
+    // The number differs between stacks.
+    .replace(/(?<=expected )\d+/, code("<count>"));
 
 /** The page with its table of alerts: the section `## Alerts` ends with it. */
 export function monitoringPage(now: string): string {
@@ -40,6 +49,6 @@ export function monitoringPage(now: string): string {
     plain(summary),
     `[${section}](on-call.md#${anchor(section)})`,
   ]);
-  const current = table([["Alert", "Severity", "After", "What is wrong", "What to do"], ...rows]);
+  const current = table([["Alert", "Severity", "After", "Summary", "Runbook"], ...rows]);
   return now.replace(/\| Alert [^]*?\n(?!\|)/, () => `${current}\n`);
 }

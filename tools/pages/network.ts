@@ -36,19 +36,24 @@ function betweenNamespaces(flows: readonly Flow[]): string {
 
 const policy = (end: Ours | Foreign, name: string) => (isOurs(end) ? code(`${end.namespace}/${name}`) : "");
 
-/** One row per flow: client, server, ports, reason, and the egress and ingress policies. */
+/** Client, server, ports, reason, and the egress and ingress policies. */
+const rowOf = (flow: Flow): string[] => [
+  title(flow.from),
+  title(flow.to),
+  listed(Object.values(flow.to.ports)),
+  flow.reason,
+  "egress" in flow ? policy(flow.from, flow.egress) : "",
+  "ingress" in flow ? policy(flow.to, flow.ingress) : "",
+];
+
 const betweenPods = (flows: readonly Flow[]): string =>
-  table([
-    ["From", "To", "Ports", "Reason", "Egress policy", "Ingress policy"],
-    ...flows.map((flow) => [
-      title(flow.from),
-      title(flow.to),
-      listed(Object.values(flow.to.ports)),
-      flow.reason,
-      "egress" in flow ? policy(flow.from, flow.egress) : "",
-      "ingress" in flow ? policy(flow.to, flow.ingress) : "",
-    ]),
-  ]);
+  table([["From", "To", "Ports", "Reason", "Egress policy", "Ingress policy"], ...flows.map(rowOf)]);
+
+/** The flows whose rows are not among those shown already. */
+function without(shown: readonly Flow[], flows: readonly Flow[]): Flow[] {
+  const known = new Set(shown.map((flow) => rowOf(flow).join("|")));
+  return flows.filter((flow) => !known.has(rowOf(flow).join("|")));
+}
 
 const excepted = (ranges: readonly string[]) => (ranges.length > 0 ? ` except ${ranges.map(code).join(", ")}` : "");
 
@@ -82,43 +87,37 @@ interface Choice {
 const onCloudNativePg: Choice = {
   setting: "postgresql.implementation: cloudnative-pg",
   introduction:
-    "These lines replace those of PostgreSQL and PgBouncer above. The operators have the namespace `cnpg-system`, which " +
-    "denies all other traffic too; lines with the plugin `barman-cloud` and the object store need `objectStore`. Lines with " +
-    "`cert-manager` need `operators.certManager.mode: install`, which gives it such a namespace. Policies do not apply to " +
-    "the kubelet's probes, which come from the pod's own node.",
+    "These rows replace those of PostgreSQL and PgBouncer. The namespaces `cnpg-system` and `cert-manager` also deny all other traffic.\n" +
+    "Rows for `barman-cloud` and the object store require `objectStore`; rows for `cert-manager` require `operators.certManager.mode: install`.",
 };
 
 const onStrimzi: Choice = {
   setting: "kafka.implementation: strimzi",
   introduction:
-    "These lines replace those to `nx-broker` above. If this program installs the operator, it has the namespace " +
-    "`strimzi`, which denies all other traffic too.",
+    "These rows replace those to `nx-broker`. If the program installs the operator, its namespace `strimzi` also denies all other traffic.",
 };
 
 const onAuthenticatedPorts: Choice = {
   setting: "cluster.clientPorts: authenticated",
   introduction:
-    "These lines replace those to and in `nx-broker` and `nx-search` above. Backend services do not reach PostgreSQL's " +
-    "servers, only the poolers: all lines from `nx-backend` to port 5432 of `nx-persistent` go.",
+    "These rows replace those to and within `nx-broker` and `nx-search`. Backend services reach PostgreSQL only through the poolers:\n" +
+    "the rows from `nx-backend` to port 5432 in `nx-persistent` do not apply.",
 };
 
 const onMonitoring: Choice = {
   setting: "monitoring.namespace",
   introduction:
-    "These lines come on top, here for Prometheus in the namespace `monitoring`. Those of PostgreSQL on CloudNativePG and of Kafka on " +
-    "Strimzi are in the table of the stack `production`.",
+    "These rows are added, shown for a Prometheus in the namespace `monitoring`. The next section has those for CloudNativePG and Strimzi.",
 };
 
 const onSearch: Choice = {
   setting: "search.collections",
-  introduction: "These lines come on top. With `monitoring.namespace`, Prometheus also reads port 9464 of the workers.",
+  introduction: "These rows are added. With `monitoring.namespace`, Prometheus also scrapes port 9464 of the workers.",
 };
 
 /** The flows with a setting, which replace others. */
 function withSetting({ setting, introduction }: Choice, own: readonly Flow[], others: readonly Flow[]): string {
-  const line = (flow: Flow) => JSON.stringify(flow);
-  const known = new Set(own.map(line));
-  const added = others.filter((flow) => !known.has(line(flow)));
+  const added = without(own, others);
   const parts = [`## With ${code(setting)}`, introduction, betweenPods(added), ranges(added)];
   return parts.filter((part) => part !== "").join("\n\n");
 }
@@ -140,6 +139,7 @@ export function networkPage(): string {
     operators: { strimzi: { mode: "install", sha256: "0".repeat(64) } },
   });
   const authenticated = flowsWith({ typesense, cluster: { context: "any", clientPorts: "authenticated" } });
+  const production = flows(settingsSchema.parse(stackSettings("production")));
   const sections = [
     matrix(own),
     withSetting(onCloudNativePg, own, postgresql),
@@ -148,8 +148,10 @@ export function networkPage(): string {
     withSetting(onSearch, own, flowsWith({ typesense, search: someSearch })),
     withSetting(onMonitoring, own, monitored),
     "## Stack `production`",
-    "All that its settings open, in one table.",
-    betweenPods(flows(settingsSchema.parse(stackSettings("production")))),
+    "This stack combines CloudNativePG, Strimzi, authenticated ports, backups and monitoring. These ports are open between its namespaces:",
+    betweenNamespaces(production),
+    "The combination adds these rows to those of the sections above:",
+    betweenPods(without([...own, ...postgresql, ...kafka, ...authenticated, ...monitored], production)),
   ];
   return `${introduction("network.md")}\n${sections.join("\n\n")}\n`;
 }

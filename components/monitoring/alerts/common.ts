@@ -56,8 +56,7 @@ const certificates = (settings: Settings): readonly (readonly [end: string, days
 
 const certificateAlert = (ends: ReturnType<typeof certificates>): Alert => ({
   name: "BanaCertificateExpires",
-  summary:
-    "A certificate of the data layer ends in {{ $value | humanizeDuration }}, and its operator has not renewed it",
+  summary: "A certificate expires in {{ $value | humanizeDuration }} and has not been renewed",
   expr: ends.map(([end, days]) => `${end} - time() < ${days * 86_400}`).join(" or "),
   for: "1h",
   severity: "warning",
@@ -88,8 +87,7 @@ export function commonAlerts(settings: Settings): readonly Alert[] {
     ...(ages.length > 0 ? [backupAlert(ages)] : []),
     {
       name: "BanaVolumeFull",
-      summary:
-        "Volume {{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} left, and soon nothing",
+      summary: "Volume {{ $labels.persistentvolumeclaim }} is filling up: {{ $value | humanizePercentage }} is free",
       expr:
         `${volumes.free} < 0.1 or ` +
         `(${volumes.free} < 0.4 and ${volumes.fullIn(settings.monitoring.alerts.volumeDays)})`,
@@ -111,7 +109,7 @@ export function commonAlerts(settings: Settings): readonly Alert[] {
     },
     {
       name: "BanaJobFailed",
-      summary: "Job {{ $labels.job_name }} failed: its store is not as declared",
+      summary: "Job {{ $labels.job_name }} failed: its store may not match the configuration",
       expr:
         `kube_job_failed{${ours}, condition="true"} == 1 ` +
         `unless on (${layer}, namespace, job_name) kube_job_owner{owner_kind="CronJob"}`,
@@ -123,7 +121,7 @@ export function commonAlerts(settings: Settings): readonly Alert[] {
     ...(ends.length > 0 ? [certificateAlert(ends)] : []),
     {
       name: "BanaMetricsMissing",
-      summary: "Prometheus has no {{ $labels.metric }}: nobody would hear of a store that fails",
+      summary: "Prometheus has no {{ $labels.metric }}: alerts that depend on it cannot fire",
       expr: sources(settings).map(named).join(" or "),
       for: "10m",
       severity: "warning",

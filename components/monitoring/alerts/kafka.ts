@@ -19,7 +19,7 @@ const ownMinimum = ({ kafka }: Settings): ReadonlyMap<string, number> =>
 export const kafkaAlerts = (settings: Settings): readonly Alert[] => [
   {
     name: "BanaKafkaPartitionsOffline",
-    summary: "Partitions of Kafka have no leader, or no broker runs: nobody can read or write them",
+    summary: "Kafka partitions have no leader, or no broker is running: reads and writes fail",
     expr: `${signals.offline} > 0 or ${signals.brokers} == 0`,
     for: "2m",
     severity: "critical",
@@ -37,7 +37,7 @@ export const kafkaAlerts = (settings: Settings): readonly Alert[] => [
   },
   {
     name: "BanaKafkaWithoutMajority",
-    summary: "Kafka has no majority of controllers: it replaces no leader, and changes no topic",
+    summary: "Kafka has no controller quorum: leader elections and topic changes fail",
     expr: usesStrimzi(settings) ? `${signals.activeController} < 1` : `${signals.controllers} < 2`,
     for: "5m",
     severity: "critical",

@@ -35,7 +35,7 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
       ? ([
           {
             name: "BanaPostgresqlReplicaMissing",
-            summary: `{{ $value }} of ${expected} replicas follow PostgreSQL's primary: another loss may stop it`,
+            summary: `PostgreSQL has too few streaming replicas: {{ $value }}, expected ${expected}`,
             expr: `(${replicas} or 0 * ${answers}) < ${expected} ${whileUp}`,
             for: "10m",
             severity: "warning",
@@ -47,7 +47,7 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
     {
       name: "BanaPostgresqlKeepsWal",
       summary:
-        "PostgreSQL keeps {{ $value | humanize1024 }}B of WAL for slot {{ $labels.slot_name }}, which is lost at twice as much",
+        "Slot {{ $labels.slot_name }} retains {{ $value | humanize1024 }}B of WAL, over half of the limit at which PostgreSQL invalidates it",
       expr: `${keptWal} > ${limit / 2}`,
       for: "5m",
       severity: "warning",
@@ -56,7 +56,7 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
     },
     {
       name: "BanaPostgresqlConnectionsUsed",
-      summary: "{{ $value | humanizePercentage }} of PostgreSQL's connections are used: soon it refuses new ones",
+      summary: "{{ $value | humanizePercentage }} of PostgreSQL's connections are in use",
       expr: `${connections} > ${monitoring.alerts.connections / 100}`,
       for: "5m",
       severity: "warning",
@@ -67,7 +67,7 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
     },
     {
       name: "BanaPostgresqlClientsWait",
-      summary: "Applications wait for a connection to PostgreSQL, the first for {{ $value | humanizeDuration }}",
+      summary: "Clients have waited up to {{ $value | humanizeDuration }} for a PostgreSQL connection",
       expr: `${wait} > 5 ${whileUp}`,
       for: "2m",
       severity: "critical",
@@ -78,7 +78,7 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
     },
     {
       name: "BanaCaptureStopped",
-      summary: "Changes of the database do not arrive in Kafka, nor in searches: nobody reads Debezium's slot",
+      summary: "Debezium is not reading its slot: database changes reach neither Kafka nor search",
       expr: `${capture} == 0 ${whileUp}`,
       for: "5m",
       severity: "critical",
@@ -92,7 +92,7 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
 const archiveAlerts = ({ postgresql }: Settings): readonly Alert[] => [
   {
     name: "BanaPostgresqlArchiveFails",
-    summary: "PostgreSQL cannot archive its WAL: a recovery would lose what was written since, and its volume fills",
+    summary: "WAL archiving fails: recent commits are not backed up, and PostgreSQL's volume is filling up",
     expr: `${postgresqlInUse(postgresql).archive.failing} > 0`,
     for: `${postgresql.backup.maxWalAge}m`,
     severity: "warning",

@@ -215,7 +215,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             annotations:
               description: "First: kubectl --namespace nx-persistent get pods --output wide"
               runbook_url: docs/on-call.md#postgresql-keeps-wal
-              summary: "{{ $value }} of 2 replicas follow PostgreSQL's primary: another loss may stop it"
+              summary: "PostgreSQL has too few streaming replicas: {{ $value }}, expected 2"
             expr: (count by (cluster, prometheus) (cnpg_pg_replication_is_wal_receiver_up{namespace="nx-persistent"} == 1) or 0 * max by (cluster, prometheus) (cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == bool 0)) < 2 and on (cluster, prometheus) max by (cluster, prometheus) (cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == bool 0) == 1
             for: 10m
             labels:
@@ -224,7 +224,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             annotations:
               description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- psql --username=postgres --command='select slot_name, active, safe_wal_size from pg_replication_slots'"
               runbook_url: docs/on-call.md#postgresql-keeps-wal
-              summary: PostgreSQL keeps {{ $value | humanize1024 }}B of WAL for slot {{ $labels.slot_name }}, which is lost at twice as much
+              summary: Slot {{ $labels.slot_name }} retains {{ $value | humanize1024 }}B of WAL, over half of the limit at which PostgreSQL invalidates it
             expr: max by (cluster, prometheus, slot_name) (cnpg_pg_replication_slots_pg_wal_lsn_diff{namespace="nx-persistent"} and on (cluster, prometheus, instance) cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == 0) > 4294967296
             for: 5m
             labels:
@@ -233,7 +233,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             annotations:
               description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- psql --username=postgres --command='select usename, client_addr, state, count(*) from pg_stat_activity group by 1, 2, 3 order by 4 desc'"
               runbook_url: docs/on-call.md#too-many-connections
-              summary: "{{ $value | humanizePercentage }} of PostgreSQL's connections are used: soon it refuses new ones"
+              summary: "{{ $value | humanizePercentage }} of PostgreSQL's connections are in use"
             expr: max by (cluster, prometheus) (sum by (cluster, prometheus, instance) (cnpg_backends_total{namespace="nx-persistent"}) / on (cluster, prometheus, instance) cnpg_pg_settings_setting{namespace="nx-persistent", name="max_connections"}) > 0.85
             for: 5m
             labels:
@@ -242,7 +242,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             annotations:
               description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- psql --username=postgres --command='select pid, state, now() - xact_start, left(query, 50) from pg_stat_activity order by xact_start'"
               runbook_url: docs/on-call.md#too-many-connections
-              summary: Applications wait for a connection to PostgreSQL, the first for {{ $value | humanizeDuration }}
+              summary: Clients have waited up to {{ $value | humanizeDuration }} for a PostgreSQL connection
             expr: max by (cluster, prometheus) (cnpg_pgbouncer_pools_maxwait{namespace="nx-persistent"}) > 5 and on (cluster, prometheus) max by (cluster, prometheus) (cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == bool 0) == 1
             for: 2m
             labels:
@@ -251,7 +251,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             annotations:
               description: "First: kubectl --namespace nx-search exec deployment/nx-debezium -- sh /etc/debezium/check.sh"
               runbook_url: docs/on-call.md#change-data-capture-is-silent
-              summary: "Changes of the database do not arrive in Kafka, nor in searches: nobody reads Debezium's slot"
+              summary: "Debezium is not reading its slot: database changes reach neither Kafka nor search"
             expr: (max by (cluster, prometheus) (cnpg_pg_replication_slots_active{namespace="nx-persistent", slot_name="nx_debezium"} and on (cluster, prometheus, instance) cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == 0) or 0 * max by (cluster, prometheus) (cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == bool 0)) == 0 and on (cluster, prometheus) max by (cluster, prometheus) (cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == bool 0) == 1
             for: 5m
             labels:
@@ -260,7 +260,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             annotations:
               description: "First: kubectl --namespace nx-persistent logs --selector cnpg.io/instanceRole=primary --container plugin-barman-cloud --tail 20"
               runbook_url: docs/on-call.md#backups-are-too-old
-              summary: "PostgreSQL cannot archive its WAL: a recovery would lose what was written since, and its volume fills"
+              summary: "WAL archiving fails: recent commits are not backed up, and PostgreSQL's volume is filling up"
             expr: max by (cluster, prometheus) (cnpg_pg_stat_archiver_last_failed_time{namespace="nx-persistent"} - cnpg_pg_stat_archiver_last_archived_time{namespace="nx-persistent"}) > 0
             for: 15m
             labels:
@@ -305,7 +305,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             annotations:
               description: "First: kubectl --namespace nx-broker get pods --output wide"
               runbook_url: docs/on-call.md#kafka-without-a-majority
-              summary: "Partitions of Kafka have no leader, or no broker runs: nobody can read or write them"
+              summary: "Kafka partitions have no leader, or no broker is running: reads and writes fail"
             expr: sum by (cluster, prometheus) (kafka_topic_partitions{namespace="nx-broker"}) - (count by (cluster, prometheus) (kafka_topic_partition_leader{namespace="nx-broker"}) or 0 * sum by (cluster, prometheus) (kafka_topic_partitions{namespace="nx-broker"})) > 0 or sum by (cluster, prometheus) (kube_pod_status_ready{namespace="nx-broker", pod=~"nx-kafka-[0-9]+", condition="true"}) == 0
             for: 2m
             labels:
@@ -323,7 +323,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             annotations:
               description: "First: kubectl --namespace nx-broker get pods --output wide"
               runbook_url: docs/on-call.md#kafka-without-a-majority
-              summary: "Kafka has no majority of controllers: it replaces no leader, and changes no topic"
+              summary: "Kafka has no controller quorum: leader elections and topic changes fail"
             expr: (sum by (cluster, prometheus) (kafka_controller_kafkacontroller_activecontrollercount{namespace="nx-broker"}) or 0 * group by (cluster, prometheus) (last_over_time(kafka_controller_kafkacontroller_activecontrollercount{namespace="nx-broker"}[1d]))) < 1
             for: 5m
             labels:
@@ -359,7 +359,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             annotations:
               description: "First: kubectl --namespace {{ $labels.namespace }} get persistentvolumeclaims"
               runbook_url: docs/on-call.md#a-full-volume
-              summary: Volume {{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} left, and soon nothing
+              summary: "Volume {{ $labels.persistentvolumeclaim }} is filling up: {{ $value | humanizePercentage }} is free"
             expr: kubelet_volume_stats_available_bytes{namespace=~"nx-(persistent|broker|search)"} / kubelet_volume_stats_capacity_bytes{namespace=~"nx-(persistent|broker|search)"} < 0.1 or (kubelet_volume_stats_available_bytes{namespace=~"nx-(persistent|broker|search)"} / kubelet_volume_stats_capacity_bytes{namespace=~"nx-(persistent|broker|search)"} < 0.4 and predict_linear(kubelet_volume_stats_available_bytes{namespace=~"nx-(persistent|broker|search)"}[6h], 345600) < 0 and predict_linear(kubelet_volume_stats_available_bytes{namespace=~"nx-(persistent|broker|search)"}[1h], 345600) < 0 and last_over_time(kubelet_volume_stats_available_bytes{namespace=~"nx-(persistent|broker|search)"}[1h] offset 6h))
             for: 15m
             labels:
@@ -377,7 +377,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             annotations:
               description: "First: kubectl --namespace {{ $labels.namespace }} logs job/{{ $labels.job_name }} --all-containers --tail 20"
               runbook_url: docs/on-call.md#a-failed-job
-              summary: "Job {{ $labels.job_name }} failed: its store is not as declared"
+              summary: "Job {{ $labels.job_name }} failed: its store may not match the configuration"
             expr: kube_job_failed{namespace=~"nx-(persistent|broker|search)", condition="true"} == 1 unless on (cluster, prometheus, namespace, job_name) kube_job_owner{owner_kind="CronJob"}
             for: 5m
             labels:
@@ -386,7 +386,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             annotations:
               description: "First: kubectl get certificates.cert-manager.io --all-namespaces"
               runbook_url: docs/on-call.md#an-expired-certificate
-              summary: A certificate of the data layer ends in {{ $value | humanizeDuration }}, and its operator has not renewed it
+              summary: A certificate expires in {{ $value | humanizeDuration }} and has not been renewed
             expr: certmanager_certificate_expiration_timestamp_seconds{name=~"barman-cloud-(client|server)"} - time() < 864000 or strimzi_certificate_expiration_timestamp_ms{resource_namespace="nx-broker"} / 1000 - time() < 1728000
             for: 1h
             labels:
@@ -395,7 +395,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             annotations:
               description: "First: kubectl get pods --all-namespaces --selector app.kubernetes.io/part-of=bana-data-layer"
               runbook_url: docs/on-call.md#metrics-are-missing
-              summary: "Prometheus has no {{ $labels.metric }}: nobody would hear of a store that fails"
+              summary: "Prometheus has no {{ $labels.metric }}: alerts that depend on it cannot fire"
             expr: label_replace((absent(cnpg_collector_collections_total{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(cnpg_collector_collections_total{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (cnpg_collector_collections_total{namespace=~"nx-(persistent|broker|search)"})), "metric", "cnpg_collector_collections_total", "", "") or label_replace((absent(cnpg_pgbouncer_lists_pools{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(cnpg_pgbouncer_lists_pools{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (cnpg_pgbouncer_lists_pools{namespace=~"nx-(persistent|broker|search)"})), "metric", "cnpg_pgbouncer_lists_pools", "", "") or label_replace((absent(redis_up{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(redis_up{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (redis_up{namespace=~"nx-(persistent|broker|search)"})), "metric", "redis_up", "", "") or label_replace((absent(kafka_brokers{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(kafka_brokers{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (kafka_brokers{namespace=~"nx-(persistent|broker|search)"})), "metric", "kafka_brokers", "", "") or label_replace((absent(probe_success{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(probe_success{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (probe_success{namespace=~"nx-(persistent|broker|search)"})), "metric", "probe_success", "", "") or label_replace((absent(kube_statefulset_replicas{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(kube_statefulset_replicas{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (kube_statefulset_replicas{namespace=~"nx-(persistent|broker|search)"})), "metric", "kube_statefulset_replicas", "", "")
             for: 10m
             labels:

@@ -20,7 +20,8 @@ const isKnown = (setting: string): boolean =>
     ([known, values]) =>
       known === setting ||
       known.startsWith(`${setting}.`) ||
-      (values === "names and values" && (setting.startsWith(`${known}.`) || setting.startsWith(`${known}[`))),
+      (values === "list" && setting === `${known}[]`) ||
+      (values === "map" && (setting.startsWith(`${known}.`) || setting.startsWith(`${known}[`))),
   );
 
 test("the commands in the pages set settings that exist", () => {

@@ -1,57 +1,33 @@
 import * as pulumi from "@pulumi/pulumi";
-import { monitoringInUse, storeInUse, type ServerName, type Settings } from "./settings/index.ts";
+import { resolveArgs, type DataLayerCreateArgs } from "./create-args.ts";
+import { inheritsProvider, namesProvider } from "./ownership/provider.ts";
+import { throwWithoutStack } from "./preflight/explained.ts";
+import { prepareDataLayer, type DataLayerArgs } from "./prepare.ts";
+import { monitoringInUse, storeInUse } from "./settings/index.ts";
 import { usesSearch } from "./settings/search.ts";
 import { kafkaStore, postgresqlStore } from "./chosen-stores.ts";
-import { openClusterApi, type ClusterApi } from "./cluster/api.ts";
+import { openClusterApi } from "./cluster/api.ts";
 import type { Connection } from "./contract/connection.ts";
-import { Refusal } from "./contract/messages.ts";
+import { log, Refusal } from "./contract/messages.ts";
 import { captureUser, searchUser } from "./contract/names.ts";
 import type { CaptureStore, KafkaStore, PostgresqlStore, RedisStore, SearchStore } from "./contract/stores.ts";
 import { Debezium } from "./debezium/debezium.ts";
 import { exposeWithDomain } from "./kubernetes/dns-domain.ts";
 import { podAccounts } from "./kubernetes/pod-settings.ts";
-import type { ObservedObjects } from "./kubernetes/repairs.ts";
 import { VolumeClaims } from "./kubernetes/volume-claims.ts";
 import { Monitoring } from "./monitoring/monitoring.ts";
 import { Namespaces, namespacesOf, operatorNamespacesOf } from "./namespaces.ts";
 import { flows } from "./network/flows.ts";
 import { Network } from "./network/network.ts";
-import type { Manifests } from "./operators/manifest.ts";
 import { Operators } from "./operators/operators.ts";
-import type { LiveLayer } from "./ownership/live-layer.ts";
 import { OwnershipMark } from "./ownership/mark.ts";
 import { Ownership } from "./ownership/ownership.ts";
-import type { LiveClusters } from "./postgresql/cloudnative-pg/state.ts";
 import { PlanCheck } from "./preflight/plan-check.ts";
 import { Redis } from "./redis/redis.ts";
 import { Search } from "./search/search.ts";
 import { SharedConfig } from "./shared-config.ts";
 import { transformationsOf } from "./transformations.ts";
 import { Typesense } from "./typesense/typesense.ts";
-
-export { checkDeletions } from "./postgresql/cloudnative-pg/deletion.ts";
-export { liveClusters } from "./postgresql/cloudnative-pg/live-clusters.ts";
-export { livePrimary } from "./postgresql/statefulset/live-primary.ts";
-
-export interface DataLayerArgs {
-  readonly settings: Settings;
-  /** Manifests of the operators that the settings install; undefined if they install none. */
-  readonly manifests: Manifests | undefined;
-  /** Context of the kubeconfig. Resolves when its cluster is reachable. */
-  readonly context: pulumi.Input<string>;
-  /** Path of the provider's kubeconfig; if empty, it reads what kubectl reads. @default the value of `KUBECONFIG` */
-  readonly kubeconfig?: string | undefined;
-  /** PostgreSQL clusters of CloudNativePG that exist already. */
-  readonly postgresqlClusters: LiveClusters;
-  /** StatefulSet that serves as PostgreSQL's primary already. @default none */
-  readonly postgresqlPrimary?: ServerName | undefined;
-  /** What the cluster has of a data layer already. */
-  readonly found: LiveLayer;
-  /** The objects of a layer that runs. @default none is repaired */
-  readonly observed?: ObservedObjects;
-  /** The cluster that the layer's objects are compared with before any of them is registered. @default they are not compared */
-  readonly cluster?: ClusterApi;
-}
 
 /** The engines that have a layer. With Pulumi's Automation API, one process runs several programs. */
 const engines = new WeakSet<object>();
@@ -75,6 +51,26 @@ export class DataLayer extends pulumi.ComponentResource {
   readonly debezium: CaptureStore;
   readonly connections: readonly Connection[];
 
+  /**
+   * Validates the settings, checks the cluster, and creates the layer: see docs/package.md.
+   * @throws RunError if a setting is invalid, the cluster does not answer, or `opts` has a Kubernetes provider
+   */
+  static async create(
+    name: string,
+    args: DataLayerCreateArgs = {},
+    opts?: pulumi.ComponentResourceOptions,
+  ): Promise<DataLayer> {
+    if (namesProvider(opts) || (inheritsProvider(opts) && args.kubeconfig === undefined)) {
+      throw new Refusal(
+        "DataLayer.create cannot use the Kubernetes provider of its options or its parent: its checks need the cluster's " +
+          'credentials. Pass that provider\'s kubeconfig as the argument "kubeconfig", and no Kubernetes provider in the options.',
+      );
+    }
+    const { settings, kubeconfig, dependsOn } = await resolveArgs(args).catch(throwWithoutStack);
+    const prepared = await prepareDataLayer(settings, kubeconfig);
+    return new DataLayer(name, prepared, pulumi.mergeOptions(opts, { dependsOn }));
+  }
+
   constructor(name: string, args: DataLayerArgs, opts?: pulumi.ComponentResourceOptions) {
     refuseSecondLayer();
     const { found, settings, context } = args;
@@ -84,6 +80,12 @@ export class DataLayer extends pulumi.ComponentResource {
     const planCheck = new PlanCheck();
     const checked = { dependsOn: planCheck.passed, transformations: [planCheck.note, ...ownership.rules] };
     super("bana:data:DataLayer", name, {}, pulumi.mergeOptions(opts, checked));
+    if (namesProvider(opts) || inheritsProvider(opts)) {
+      void log.warn(
+        "DataLayer ignores the Kubernetes provider of its options or its parent. " +
+          `It uses its own, for context "${settings.cluster.context}".`,
+      );
+    }
     const { images, nodePools: pools } = settings;
     const { protect, storageClass } = settings.cluster;
     const pool = pools.stateful;

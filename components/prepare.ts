@@ -1,20 +1,44 @@
 /** What comes before `new DataLayer`: the settings, the manifests of operators, and what the cluster has. */
-import { openClusterApi } from "./cluster/api.ts";
-import { checkDeletions, liveClusters, livePrimary, type DataLayerArgs } from "./data-layer.ts";
+import type * as pulumi from "@pulumi/pulumi";
+import { openClusterApi, type ClusterApi } from "./cluster/api.ts";
 import { capture } from "./debezium/capture/pods.ts";
 import { applicationUser } from "./kafka/user.ts";
-import { observeObjects } from "./kubernetes/repairs.ts";
+import { observeObjects, type ObservedObjects } from "./kubernetes/repairs.ts";
 import { withDiscovery } from "./monitoring/discovery.ts";
 import { usesCloudNativePg } from "./operators/installed.ts";
-import { readManifests } from "./operators/manifest.ts";
+import { readManifests, type Manifests } from "./operators/manifest.ts";
 import { withFewerRights } from "./operators/rights.ts";
 import { withRunningStrimzi } from "./operators/running-version.ts";
-import { findDataLayer } from "./ownership/live-layer.ts";
+import { findDataLayer, type LiveLayer } from "./ownership/live-layer.ts";
 import { providerKubeconfig } from "./ownership/provider.ts";
+import { checkDeletions } from "./postgresql/cloudnative-pg/deletion.ts";
+import { liveClusters } from "./postgresql/cloudnative-pg/live-clusters.ts";
+import type { LiveClusters } from "./postgresql/cloudnative-pg/state.ts";
+import { livePrimary } from "./postgresql/statefulset/live-primary.ts";
 import { withApiServer } from "./preflight/api-server.ts";
 import { throwWithoutStack } from "./preflight/explained.ts";
 import { requirePulumi } from "./preflight/pulumi-version.ts";
-import { readSettings as parseSettings, type Settings } from "./settings/index.ts";
+import { readSettings as parseSettings, type ServerName, type Settings } from "./settings/index.ts";
+
+export interface DataLayerArgs {
+  readonly settings: Settings;
+  /** Manifests of the operators that the settings install; undefined if they install none. */
+  readonly manifests: Manifests | undefined;
+  /** Context of the kubeconfig. Resolves when its cluster is reachable. */
+  readonly context: pulumi.Input<string>;
+  /** Path or contents of the provider's kubeconfig; if empty, it reads what kubectl reads. @default the value of `KUBECONFIG` */
+  readonly kubeconfig?: string | undefined;
+  /** PostgreSQL clusters of CloudNativePG that exist already. */
+  readonly postgresqlClusters: LiveClusters;
+  /** StatefulSet that serves as PostgreSQL's primary already. @default none */
+  readonly postgresqlPrimary?: ServerName | undefined;
+  /** What the cluster has of a data layer already. */
+  readonly found: LiveLayer;
+  /** The objects of a layer that runs. @default none is repaired */
+  readonly observed?: ObservedObjects;
+  /** The cluster that the layer's objects are compared with before any of them is registered. @default they are not compared */
+  readonly cluster?: ClusterApi;
+}
 
 /**
  * Reads the data layer's settings from a stack's configuration.
@@ -34,15 +58,16 @@ export function readSettings(namespace: string, config: Readonly<Record<string, 
 /**
  * The arguments of `new DataLayer`, which compares its objects with the cluster.
  *
+ * @param kubeconfig its absolute path or its contents. @default what kubectl reads
  * @throws RunError if the cluster does not answer, or if something speaks against the settings already
  */
-export const prepareDataLayer = (settings: Settings): Promise<DataLayerArgs> =>
-  prepared(settings).catch(throwWithoutStack);
+export const prepareDataLayer = (settings: Settings, kubeconfig?: string): Promise<DataLayerArgs> =>
+  prepared(settings, kubeconfig).catch(throwWithoutStack);
 
-async function prepared(given: Settings): Promise<DataLayerArgs> {
+async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayerArgs> {
   await requirePulumi();
   const { context } = given.cluster;
-  const cluster = openClusterApi({ context });
+  const cluster = openClusterApi({ context, kubeconfig });
   // First, and alone: parsing manifests blocks the program for seconds, which would look like a cluster that does not answer.
   await cluster.checkAccess();
   const [settings, manifests, postgresqlClusters, postgresqlPrimary, found, objects] = await Promise.all([
@@ -66,6 +91,6 @@ async function prepared(given: Settings): Promise<DataLayerArgs> {
   checkDeletions(settings, postgresqlClusters);
   // Before the first update has marked the cluster, the state has nothing that could differ from it.
   const observed = found.owner ? { ...objects, Cluster: [...postgresqlClusters.values()] } : {};
-  const kubeconfig = providerKubeconfig(context);
+  kubeconfig ??= providerKubeconfig(context);
   return { settings, manifests, context, kubeconfig, postgresqlClusters, postgresqlPrimary, found, observed, cluster };
 }

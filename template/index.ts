@@ -1,9 +1,7 @@
-import * as pulumi from "@pulumi/pulumi";
-import { DataLayer, prepareDataLayer, readSettings } from "bana-data-layer";
+import { DataLayer } from "bana-data-layer";
 
-/** The settings under `bana-data-layer:` in the stack's configuration. */
-const settings = readSettings("bana-data-layer", pulumi.runtime.allConfig());
-const layer = new DataLayer("bana", await prepareDataLayer(settings));
+/** Add settings here, such as `redis: { masters: 3 }`. Those under `bana-data-layer:` in the stack's configuration override them. */
+const layer = await DataLayer.create("bana", {});
 
 /** How to connect to each store. */
 export const stores = layer.connections;

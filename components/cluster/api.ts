@@ -1,7 +1,7 @@
-import { delimiter } from "node:path";
+import { existsSync } from "node:fs";
 import { printable } from "../settings/printable.ts";
 import { execute, type Command, type Place } from "./exec.ts";
-import { kubeconfigFiles } from "./kubeconfig-files.ts";
+import { isInline, kubeconfigFiles } from "./kubeconfig-files.ts";
 import { transportTo, type Request, type Transport } from "./transport.ts";
 
 /** What identifies an object. */
@@ -58,11 +58,13 @@ export function withLabels(labels: Readonly<Record<string, string>>): string {
   return `labelSelector=${encodeURIComponent(pairs.join(","))}`;
 }
 
-/** @param cluster a context, and files as `KUBECONFIG` lists them, by default the user's */
-export const openClusterApi = (cluster: { readonly context: string | Promise<string>; readonly kubeconfig?: string }) =>
-  new ClusterApi(
-    transportTo(cluster.context, cluster.kubeconfig ? cluster.kubeconfig.split(delimiter) : kubeconfigFiles()),
-  );
+/** @param cluster a context, and a kubeconfig's contents or files as `KUBECONFIG` lists them, by default the user's */
+export function openClusterApi(cluster: { readonly context: string | Promise<string>; readonly kubeconfig?: string }) {
+  const { context, kubeconfig } = cluster;
+  if (!kubeconfig) return new ClusterApi(transportTo(context, kubeconfigFiles()));
+  const isOne = isInline(kubeconfig) || existsSync(kubeconfig);
+  return new ClusterApi(transportTo(context, isOne ? [kubeconfig] : kubeconfigFiles({ KUBECONFIG: kubeconfig })));
+}
 
 /**
  * The client of a cluster. `lookUp` and `itemsAt` are for the checks before an update, which do with the rights that the user has.

@@ -4,6 +4,7 @@ import path from "node:path";
 import { parse } from "yaml";
 import { setCommand } from "../settings/commands.ts";
 import { ClusterAccessError } from "./access-error.ts";
+import { describeFiles, isInline } from "./kubeconfig-files.ts";
 
 export interface ClusterEntry {
   readonly server: string;
@@ -59,17 +60,21 @@ type Entry = Partial<Kinds> & { readonly name: string; readonly file: string };
 
 /** The entries of all files that exist, in their order. */
 export function readEntries(files: readonly string[]): readonly Entry[] {
-  return files.filter(existsSync).flatMap((file) => {
+  return files.flatMap((file) => {
+    if (!isInline(file) && !existsSync(file)) return [];
     try {
+      const text = isInline(file) ? file : readFileSync(file, "utf8");
       const options = { merge: true, uniqueKeys: false };
-      const lists = (parse(readFileSync(file, "utf8"), options) ?? {}) as Record<string, readonly Entry[] | null>;
+      const lists = (parse(text, options) ?? {}) as Record<string, readonly Entry[] | null>;
       return kinds.flatMap((kind) =>
         (lists[`${kind}s`] ?? []).map((each) => ({ name: each.name, file, [kind]: each[kind] ?? {} })),
       );
     } catch (error) {
       // The other lines quote the file, and so perhaps a key.
       const cause = (error as Error).message.replace(/:?\n.*/s, "");
-      throw new ClusterAccessError(`The kubeconfig in ${file} cannot be read: ${cause}. Fix the file.`);
+      throw new ClusterAccessError(
+        `The kubeconfig in ${describeFiles([file])} cannot be read: ${cause}. Fix the file.`,
+      );
     }
   });
 }
@@ -80,7 +85,7 @@ export const contextsIn = (entries: readonly Entry[]): readonly string[] => [
 
 /** Of entries with the same name, the first one counts. */
 export function entriesOf(name: string, files: readonly string[]): Entries {
-  const [entries, paths] = [readEntries(files), files.join(" and ")];
+  const [entries, paths] = [readEntries(files), describeFiles(files)];
   const find = (kind: keyof Kinds, wanted?: string) => entries.find((each) => each[kind] && each.name === wanted);
   const { context, file } = find("context", name) ?? {};
   if (!context) {

@@ -5,6 +5,7 @@ import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { shellWord } from "../settings/shell-word.ts";
 import { ClusterAccessError } from "./access-error.ts";
+import { describeFiles } from "./kubeconfig-files.ts";
 import type { Route } from "./kubeconfig.ts";
 
 export interface Request {
@@ -33,7 +34,7 @@ export function transportTo(context: string | Promise<string>, files: readonly s
 
   const send = async (path: string, request: Request = {}, attempt = 1): ReturnType<Transport["send"]> => {
     const used = route();
-    const [to, name, paths] = [await used, await context, files.join(" and ")];
+    const [to, name, paths] = [await used, await context, describeFiles(files)];
     const failed = (problem: string, check: string) =>
       new ClusterAccessError(
         `The cluster of context "${name}", ${to.server}, ${problem} with \`kubectl --context ${shellWord(name)} ${check}\`.`,

@@ -123,7 +123,9 @@ export class Ownership {
     return new pulumi.ResourceHook("refuse-route-to-another-cluster", async ({ oldInputs }) => {
       const { found } = this.#args;
       if (this.#mayTakeOver || found.cluster === undefined) return;
-      const former = openClusterApi(oldInputs as { context: string; kubeconfig?: string });
+      // The contents of a kubeconfig are a secret, which a hook gets as an output.
+      const route = await new Promise((known) => pulumi.output(oldInputs).apply(known));
+      const former = openClusterApi(route as { context: string; kubeconfig?: string });
       const cluster = await clusterId(former).catch(() => undefined);
       const refusal = refusalOfState(found, cluster === undefined ? undefined : { state: "", cluster });
       if (refusal) throw new ForeignDataLayer(refusal);

@@ -2,7 +2,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { entriesOf } from "../cluster/kubeconfig-entries.ts";
-import { kubeconfigFiles } from "../cluster/kubeconfig-files.ts";
+import { isInline, kubeconfigFiles } from "../cluster/kubeconfig-files.ts";
 
 export interface ProviderRoute {
   readonly context: pulumi.Input<string>;
@@ -27,7 +27,7 @@ export function clusterProvider({ context, kubeconfig }: ProviderRoute, opts: pu
     "cluster",
     {
       context,
-      ...(kubeconfig !== undefined && { kubeconfig }),
+      ...(kubeconfig !== undefined && { kubeconfig: isInline(kubeconfig) ? pulumi.secret(kubeconfig) : kubeconfig }),
       // Constant, so that another address replaces nothing: `Ownership` tells clusters apart.
       clusterIdentifier: "bana-data-layer",
       // The same for the update that adds the identifier. This overrides nothing, but leaves the provider no entry to compare.
@@ -39,3 +39,11 @@ export function clusterProvider({ context, kubeconfig }: ProviderRoute, opts: pu
     { ...opts, hooks: { ...opts.hooks, beforeDelete } },
   );
 }
+
+/** Whether a component's options name a Kubernetes provider. */
+export const namesProvider = ({ provider, providers = [] }: pulumi.ComponentResourceOptions = {}): boolean =>
+  [provider, ...Object.values(providers)].some((each) => k8s.Provider.isInstance(each));
+
+/** Whether a component inherits one from its parent. */
+export const inheritsProvider = ({ parent }: pulumi.ComponentResourceOptions = {}): boolean =>
+  parent?.getProvider("kubernetes:core/v1:Namespace") !== undefined;

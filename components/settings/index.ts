@@ -1,5 +1,6 @@
 import { useNamespace } from "./commands.ts";
 import { explain } from "./explain.ts";
+import { applyMergePatch, type Mapping } from "./merge-patch.ts";
 import { settingsSchema, type Settings } from "./schema.ts";
 
 export type { BackupJobSettings } from "./backup-jobs.ts";
@@ -31,10 +32,11 @@ export class InvalidSettings extends Error {
   override readonly name = "InvalidSettings";
   readonly problems: readonly string[];
 
-  constructor(problems: readonly string[]) {
+  constructor(problems: readonly string[], advice = "") {
     super(
       `${problems.length} ${problems.length === 1 ? "setting is" : "settings are"} invalid; nothing was changed.\n` +
-        problems.map((problem) => `  - ${problem}`).join("\n"),
+        problems.map((problem) => `  - ${problem}`).join("\n") +
+        advice,
     );
     this.problems = problems;
   }
@@ -54,17 +56,20 @@ function decoded(text: string): unknown {
  *
  * @param namespace namespace of the keys, also in the commands that later messages print
  * @param config the stack's whole configuration, with the namespace in the keys
+ * @param inCode settings of the program, which the configuration overrides
  * @throws InvalidSettings with all problems
  */
-export function readSettings(namespace: string, config: Readonly<Record<string, string>>): Settings {
+export function readSettings(namespace: string, config: Readonly<Record<string, string>>, inCode?: Mapping): Settings {
   useNamespace(namespace);
   const prefix = `${namespace}:`;
-  const given = Object.fromEntries(
+  const configured = Object.fromEntries(
     Object.entries(config)
       .filter(([key]) => key.startsWith(prefix))
       .map(([key, value]) => [key.slice(prefix.length), decoded(value)]),
   );
+  const given = inCode ? applyMergePatch(inCode, configured) : configured;
   const result = settingsSchema.safeParse(given);
-  if (!result.success) throw new InvalidSettings(explain(settingsSchema, given, result.error));
-  return result.data;
+  if (result.success) return result.data;
+  const advice = inCode && "\nIf a value is an argument of DataLayer.create, correct it there.";
+  throw new InvalidSettings(explain(settingsSchema, given, result.error), advice);
 }

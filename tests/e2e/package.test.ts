@@ -1,5 +1,5 @@
 /** The package from a git URL, in another team's folder. quickstart.test.ts deploys with its archive. */
-import { cpSync, readdirSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, readdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { commandsOf, splitAt } from "./support/page.ts";
 import { User } from "./support/user.ts";
@@ -12,6 +12,11 @@ let user: User;
 
 const copy = (file: string) => cpSync(path.join(import.meta.dirname, "support", file), path.join(user.folder, file));
 const write = (file: string, content: object) => writeFileSync(path.join(user.folder, file), JSON.stringify(content));
+
+function useProgram(main: string): void {
+  copy(main);
+  write("Pulumi.yaml", { name: "other", runtime: { name: "nodejs", options: { typescript: false } }, main });
+}
 
 beforeAll(async () => {
   user = new User();
@@ -39,16 +44,30 @@ test("the package makes the data layer in another program, with one SDK", async 
 
 test("the package has the types for the program of `pulumi new`", async () => {
   cpSync(path.join(checkout, "template"), path.join(user.folder, "new"), { recursive: true });
+  const mistake = '// @ts-expect-error\nawait DataLayer.create("bana", { redis: { masters: "3" } });';
+  appendFileSync(path.join(user.folder, "new/index.ts"), mistake);
   const compiler = path.join(checkout, "node_modules/typescript/lib/tsc.js");
   await user.type(`node ${compiler} --noEmit --strict --skipLibCheck --module nodenext --target es2022 new/index.ts`);
 });
 
-describe("the policy pack, installed as its README says,", () => {
-  function useProgram(main: string): void {
-    copy(main);
-    write("Pulumi.yaml", { name: "other", runtime: { name: "nodejs", options: { typescript: false } }, main });
-  }
+test("DataLayer.create previews the layer in the given cluster, with its checks", async () => {
+  useProgram("composed.mjs");
+  await user.createStack("composed");
+  user.copySettings("composed");
+  const preview = "THEIR_KUBECONFIG=$KUBECONFIG KUBECONFIG=/dev/null pulumi preview --diff";
+  const plan = await user.type(preview);
+  expect(plan).toContain("nx-redis-3");
+  expect(plan).toMatch(/kubeconfig *: \[secret\]/);
 
+  const { code, stdout } = await user.try(
+    "pulumi config set --path bana-data-layer:cluster.storageClass none",
+    preview,
+  );
+  expect(code).not.toBe(0);
+  expect(stdout).toMatch(/The cluster does not fit .*StorageClass/s);
+});
+
+describe("the policy pack, installed as its README says,", () => {
   beforeAll(async () => {
     useProgram("unrestricted-pod.mjs");
     await user.createStack("dev");

@@ -23,7 +23,7 @@ const layers = [
   ["components/network", "components/capacity"],
   ["components/preflight"],
   ["components"],
-  ["components/prepare.ts", "components/startup.ts"],
+  ["components/startup.ts"],
   ["components/program.ts", "components/index.ts", "tools/pages", "tools/local", "tools/plugins"],
   ["index.ts", "tools/package", "tools/launcher"],
   ["tools/launcher/terminal"],

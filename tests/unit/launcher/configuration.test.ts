@@ -3,13 +3,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import fc from "fast-check";
 import { parse } from "yaml";
-import {
-  applyMergePatch,
-  configurationFiles,
-  mergePatch,
-  refreshConfiguration,
-  type Mapping,
-} from "../../../tools/launcher/pulumi/configuration.ts";
+import { applyMergePatch, mergePatch, type Mapping } from "../../../components/settings/merge-patch.ts";
+import { configurationFiles, refreshConfiguration } from "../../../tools/launcher/pulumi/configuration.ts";
 
 const key = fc.constantFrom("a", "b", "c");
 const { document } = fc.letrec<{ document: Mapping; value: unknown }>((tie) => ({

@@ -4,6 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 const registered = [];
 const errors = new Set();
 const warnings = [];
+let kubeconfig;
 let isComplete = false;
 let isEnded = false;
 
@@ -11,6 +12,7 @@ await pulumi.runtime.setMocks(
   {
     newResource: ({ type, name, inputs }) => {
       registered.push(`${type} ${name}`);
+      if (type === "pulumi:providers:kubernetes" && name === "cluster") kubeconfig = inputs.kubeconfig;
       return { id: name, state: { ...inputs, result: "generated" } };
     },
     call: ({ inputs }) => inputs,
@@ -40,5 +42,5 @@ process.once("beforeExit", async () => {
   isEnded = true;
 });
 process.on("exit", () =>
-  console.log(JSON.stringify({ registered, errors: [...errors], warnings, isComplete, isEnded })),
+  console.log(JSON.stringify({ registered, kubeconfig, errors: [...errors], warnings, isComplete, isEnded })),
 );

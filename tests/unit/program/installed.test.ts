@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
+import { runtime } from "@pulumi/pulumi";
 import { execFile } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -56,6 +57,8 @@ afterAll(async () => {
 interface Result {
   /** "TYPE NAME" of what reached Pulumi's engine. */
   readonly registered: readonly string[];
+  /** The input of the layer's provider. */
+  readonly kubeconfig?: unknown;
   readonly errors: readonly string[];
   readonly warnings: readonly string[];
   /** Whether the engine was told so. It deletes what a complete program has not registered. */
@@ -64,9 +67,27 @@ interface Result {
   readonly isEnded: boolean;
 }
 
+type Configuration = Readonly<Record<string, object>>;
+
 /** Runs the program of `pulumi new` with these settings. */
-async function runTemplate(settings: Readonly<Record<string, object>>): Promise<Result> {
-  const config = Object.entries({ cluster: { context: "any" }, ...settings }).map(([section, values]) => [
+const runTemplate = (settings: Configuration) =>
+  run([path.join(project, "template/index.ts")], { cluster: { context: "any" }, ...settings }, kubeconfig);
+
+/** Runs statements that know the cluster's kubeconfig as `file` and `text`. KUBECONFIG does not have the cluster. */
+function runCode(code: string, settings: Configuration = {}): Promise<Result> {
+  const program = `
+    import * as k8s from "@pulumi/kubernetes";
+    import * as pulumi from "@pulumi/pulumi";
+    import { DataLayer, prepareDataLayer, readSettings } from "bana-data-layer";
+    const [file, text] = ${JSON.stringify([kubeconfig, readFileSync(kubeconfig, "utf8")])};
+    const theirs = () => new k8s.Provider("theirs");
+    const parent = () => new pulumi.ComponentResource("their:own:Platform", "all", {}, { providers: [theirs()] });
+    ${code}`;
+  return run(["--input-type=module", "--eval", program], settings, path.join(folder, "none"));
+}
+
+async function run(program: readonly string[], settings: Configuration, KUBECONFIG: string): Promise<Result> {
+  const config = Object.entries(settings).map(([section, values]) => [
     `bana-data-layer:${section}`,
     JSON.stringify(values),
   ]);
@@ -74,9 +95,9 @@ async function runTemplate(settings: Readonly<Record<string, object>>): Promise<
     "--import",
     path.join(import.meta.dirname, file),
   ]);
-  const node = ["--disable-warning=ExperimentalWarning", ...preloaded, path.join(project, "template/index.ts")];
-  const env = { ...process.env, KUBECONFIG: kubeconfig, PULUMI_CONFIG: JSON.stringify(Object.fromEntries(config)) };
-  const { stdout } = await promisify(execFile)(process.execPath, node, { env });
+  const node = ["--disable-warning=ExperimentalWarning", ...preloaded, ...program];
+  const env = { ...process.env, KUBECONFIG, PULUMI_CONFIG: JSON.stringify(Object.fromEntries(config)) };
+  const { stdout } = await promisify(execFile)(process.execPath, node, { env, cwd: project });
   return JSON.parse(stdout) as Result;
 }
 
@@ -103,8 +124,76 @@ describe("the program of `pulumi new`", () => {
   test("makes the layer; a Secret that is missing while the layer runs is only a warning", async () => {
     const objectStore = { bucket: "backups", credentials: { secret: "store-login" } };
     const { warnings, registered, ...done } = await runTemplate({ objectStore });
-    expect(done).toEqual({ errors: [], isComplete: true, isEnded: true });
+    expect(done).toEqual({ kubeconfig, errors: [], isComplete: true, isEnded: true });
     expect(warnings).toContainEqual(expect.stringContaining("no Secret store-login in namespace nx-broker"));
     expect(registered).toContain("kubernetes:apps/v1:StatefulSet nx-postgresql-primary");
   });
+});
+
+const ignored = expect.stringMatching(/^DataLayer ignores the Kubernetes provider .* context "any"/);
+
+describe("DataLayer.create", () => {
+  const redisClaims = ({ registered }: Result) => registered.filter((each) => /Claim .*nx-redis/.test(each));
+
+  test("takes outputs as settings, and keeps the contents of a kubeconfig secret", async () => {
+    const result = await runCode(
+      `await DataLayer.create("bana", { kubeconfig: text, redis: { masters: pulumi.secret(4) } })`,
+    );
+    const secret = { [runtime.specialSigKey]: runtime.specialSecretSig, value: readFileSync(kubeconfig, "utf8") };
+    expect(result).toMatchObject({ errors: [], kubeconfig: secret });
+    expect(result.warnings).not.toContainEqual(ignored);
+    expect(redisClaims(result)).toHaveLength(4);
+  });
+
+  test("lets the stack's configuration override single keys, and a kubeconfig the parent's provider", async () => {
+    const result = await runCode(
+      `await DataLayer.create("bana", { kubeconfig: file, redis: { masters: 4, replicasPerMaster: 1 } }, { parent: parent() })`,
+      { redis: { masters: 5 } },
+    );
+    expect(result).toMatchObject({ errors: [], kubeconfig });
+    expect(result.warnings).toContainEqual(ignored);
+    expect(redisClaims(result)).toHaveLength(10);
+  });
+
+  describe("refuses", () => {
+    const cases = [
+      ["{ kubeconfig: file }, { provider: theirs() }", /cannot use the Kubernetes provider/],
+      ["{ kubeconfig: file }, { providers: [theirs()] }", /cannot use the Kubernetes provider/],
+      ["{ kubeconfig: file }, { providers: { kubernetes: theirs() } }", /cannot use the Kubernetes provider/],
+      ["{}, { parent: parent() }", /cannot use the Kubernetes provider/],
+      ["{ kubeconfig: file, redis: { master: 4 } }", /did you mean masters.*\n.*argument of DataLayer.create/],
+      ["{ kubeconfig: pulumi.output(pulumi.unknown) }", /"kubeconfig" is unknown/],
+      ["{ kubeconfig: file, redis: { masters: pulumi.output(pulumi.unknown) } }", /"redis" is unknown/],
+      ["{ kubeconfig: '' }", /neither the path of an existing file/],
+      ["{ kubeconfig: 'hunter2'.repeat(999) }", /neither the path of an existing file/],
+      ["{ kubeconfig: '{ token: hunter2' }", /the argument "kubeconfig" cannot be read/],
+      ["{ kubeconfig: text + '# hunter2', cluster: { context: 'b' } }", /no context "b" in the argument "kubeconfig"/],
+      ["{ kubeconfig: text + '  - name: b\\ncurrent-context: any' }", /cluster.context: a value is required/],
+      ["{ kubeconfig: text + 'users: [{ name: any, user: { tokenFile: hunter2 } }]' }", /has relative paths/],
+    ] as const;
+    let messages: readonly string[];
+
+    beforeAll(async () => {
+      const calls = cases.map(
+        ([args]) => `await DataLayer.create("bana", ${args}).catch((e) => pulumi.log.warn(e.message));`,
+      );
+      messages = (await runCode(calls.join("\n"))).warnings;
+    });
+
+    test.each(cases.map(([args, reason], index) => ({ args, reason, index })))("$args", ({ reason, index }) => {
+      expect(messages[index]).toMatch(reason);
+      expect(messages[index]).not.toContain("hunter2");
+    });
+  });
+});
+
+test("new DataLayer keeps its own provider, and warns of the caller's", async () => {
+  const result = await runCode(
+    `process.env.KUBECONFIG = file;
+    const settings = readSettings("bana-data-layer", pulumi.runtime.allConfig());
+    new DataLayer("bana", await prepareDataLayer(settings), { provider: theirs() });`,
+    { cluster: { context: "any" } },
+  );
+  expect(result).toMatchObject({ errors: [], kubeconfig });
+  expect(result.warnings).toContainEqual(ignored);
 });

@@ -7,47 +7,7 @@ import { existsSync } from "node:fs";
 import { mkdtemp, readdir, readFile, rename, rm, symlink, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { parse, stringify } from "yaml";
-
-/** A YAML mapping. Values that are not mappings, lists included, are compared and replaced as a whole. */
-export interface Mapping {
-  readonly [key: string]: unknown;
-}
-
-function isMapping(value: unknown): value is Mapping {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
-/** The JSON merge patch (RFC 7396) that turns `before` into `after`: null removes a key. */
-export function mergePatch(before: Mapping, after: Mapping): Mapping {
-  const patch: Record<string, unknown> = {};
-  for (const key of new Set([...Object.keys(before), ...Object.keys(after)])) {
-    const [old, now] = [before[key], after[key]];
-    if (isMapping(old) && isMapping(now)) {
-      const nested = mergePatch(old, now);
-      if (Object.keys(nested).length > 0) patch[key] = nested;
-    } else if (normalized(old) !== normalized(now)) {
-      patch[key] = now ?? null;
-    }
-  }
-  return patch;
-}
-
-/** JSON of a value, for comparison. Pulumi saves numbers and booleans as strings, which must not count as a change. */
-function normalized(value: unknown): string | undefined {
-  return JSON.stringify(typeof value === "number" || typeof value === "boolean" ? value.toString() : value);
-}
-
-/** Applies a JSON merge patch. */
-export function applyMergePatch(document: Mapping, patch: Mapping): Mapping {
-  const result: Record<string, unknown> = { ...document };
-  for (const [key, change] of Object.entries(patch)) {
-    const old = result[key];
-    if (change === null) delete result[key];
-    else if (isMapping(change)) result[key] = applyMergePatch(isMapping(old) ? old : {}, change);
-    else result[key] = change;
-  }
-  return result;
-}
+import { applyMergePatch, isMapping, mergePatch, type Mapping } from "../../../components/settings/merge-patch.ts";
 
 /** Paths of the stack configuration and its companion files, in the given directory. */
 export function configurationFiles(directory: string, project: string, stack: string) {

@@ -1,7 +1,7 @@
 /** The configuration that the launcher gives a stack: its file in the checkout, and what only the launcher knows. */
+import type { Mapping } from "../../../components/settings/merge-patch.ts";
 import { operatorFiles } from "../../local/index.ts";
 import { prometheus } from "../../local/monitoring.ts";
-import type { Mapping } from "./configuration.ts";
 import { isForEmbeddedCluster, needsOperators, project, section, type StackFile } from "./stack-files.ts";
 
 const key = (name: string) => `${project}:${name}`;

@@ -6,9 +6,9 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { parse, stringify } from "yaml";
+import { applyMergePatch, type Mapping } from "../../../components/settings/merge-patch.ts";
 import { UsageError } from "../terminal/usage-error.ts";
 import { checkout, folder, projectDirectory } from "../versions.ts";
-import { applyMergePatch, type Mapping } from "./configuration.ts";
 
 /** Registry of the images that exist only on the embedded cluster. The CI workflow has the same rule: `.github/stacks.sh`. */
 const LOCAL_REGISTRY = "local.bana/";

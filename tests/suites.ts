@@ -4,6 +4,8 @@ export interface Suite {
   /** For `npm test -- e2e NAME`. It is no part of a file's name, since such a word selects files. */
   readonly name: string;
   readonly stack: "local" | "local-production";
+  /** As `npm start -- --nodes`. @default 1 */
+  readonly nodes?: number;
   /** Whether the tests start on an empty cluster. Otherwise the stack is up before the first one. @default false */
   readonly startsEmpty?: boolean;
   /** Files of `tests/e2e/`, in the order in which they run: those that do not undo their changes come last. */
@@ -77,6 +79,14 @@ export const suites: readonly Suite[] = [
     stack: "local",
     files: ["interrupted-up", "refused-pods", "wrong-image"],
     covers: ["components/kubernetes", "tools/launcher/pulumi"],
+  },
+  {
+    name: "local-nodes",
+    stack: "local",
+    nodes: 3,
+    startsEmpty: true,
+    files: ["workers"],
+    covers: ["tools/local"],
   },
   {
     name: "install",

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { existsSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { clusterOptions, type Environment, prepare } from "../../tools/launcher/pulumi/environment.ts";
+import { chooseNodes, nodesOf } from "../../tools/launcher/pulumi/nodes.ts";
 import { mandatoryPolicies } from "../../tools/launcher/pulumi/policy-pack.ts";
 import { stateDirectory } from "../../tools/launcher/pulumi/target.ts";
 import type { ScreenReporter } from "../../tools/launcher/terminal/report.ts";
@@ -33,10 +34,11 @@ export interface SuiteOptions {
 /** Creates a cluster, runs the suite's files on it, removes it, and verifies that nothing remains. */
 export async function runSuite(suite: Suite, { report, keep, only }: SuiteOptions, perform: Perform): Promise<void> {
   const target = { name: states[suite.stack], stack: suite.stack };
+  const { nodes = 1 } = suite;
   const cluster = clusterOptions(target.name, report);
   if (platformProblem(process.platform, process.getuid?.()) === undefined) {
     // Before the check of the machine: clusters of earlier runs take memory and disk space.
-    const reused = keep && suite.startsEmpty !== true ? target.name : undefined;
+    const reused = keep && suite.startsEmpty !== true && nodesOf(target) === nodes ? target.name : undefined;
     for (const name of Object.values(states)) if (name !== reused) await stop(clusterOptions(name, report));
   }
   const problems = existsSync(stateDirectory(target.name)) ? [] : await clusterProblems();
@@ -46,6 +48,7 @@ export async function runSuite(suite: Suite, { report, keep, only }: SuiteOption
       name: `${suite.name}: embedded cluster`,
       problems,
       run: async () => {
+        await chooseNodes(target, nodes);
         started = { before: hostState(), environment: await prepare(target, report, { tests: true }) };
         writeSession(started.environment);
         return passed;

@@ -15,6 +15,7 @@ import { startCommand } from "./commands/start.ts";
 import { statusCommand } from "./commands/status.ts";
 import { defaultTarget } from "./pulumi/layers.ts";
 import { addMonitoring } from "./pulumi/monitoring.ts";
+import { chooseNodes } from "./pulumi/nodes.ts";
 import type { Target } from "./pulumi/target.ts";
 import { Interrupted } from "./terminal/interrupts.ts";
 import { requireOptionsFromNpm } from "./terminal/option-values.ts";
@@ -56,12 +57,13 @@ async function main(command: string, args: readonly string[]): Promise<number> {
   }
   const run = commands[command];
   if (run === undefined) throw new UsageError(`Unknown command "${command}": use ${Object.keys(commands).join(", ")}`);
-  const { help: wantsHelp, target: chosen, rest, monitoring } = parseArguments(command, args);
+  const { help: wantsHelp, target: chosen, rest, monitoring, nodes } = parseArguments(command, args);
   if (wantsHelp) {
     print(help(command));
     return 0;
   }
   const target = chosen ?? defaultTarget(command, rest);
+  if (nodes !== undefined) await chooseNodes(target, nodes);
   if (monitoring) await addMonitoring(target);
   return run(target, rest);
 }

@@ -1,25 +1,23 @@
-// The embedded cluster: single-node Kubernetes on a bare Debian machine. `stop` removes it completely.
-import { existsSync, lstatSync } from "node:fs";
-import { stat } from "node:fs/promises";
+// The embedded cluster: Kubernetes on a bare Debian machine. `stop` removes it completely.
+import { existsSync, lstatSync, readdirSync } from "node:fs";
 import path from "node:path";
-import { Api } from "./api.ts";
 import { missingArtifacts, prepareArtifacts } from "./artifacts/artifacts.ts";
 import type { Artifacts, Extras, ImageArchive } from "./artifacts/artifacts.ts";
 import { withLock } from "./artifacts/cache.ts";
 import { buildProblems } from "./artifacts/requirements.cjs";
-import { importImage, missingImages } from "./node/images.ts";
-import { bootNode, findNode, nodeLog, serviceLog, shutDownNode } from "./node/lifecycle.ts";
+import { bootNode, findNode, shutDownNode } from "./node/lifecycle.ts";
 import { chooseLink, linkPool, networksInUse } from "./node/link.ts";
 import { clusterId, layout, readSpec, sourcesDigest, writeSpec, type NodeSpec } from "./node/spec.ts";
 import { cgroupsOf, finishRemoval, removeCgroups, removedName, removeLink, removeTree } from "./node/cleanup.ts";
 import { installMonitoring } from "./monitoring.ts";
 import { prepareOperatorFiles } from "./operators.ts";
 import { formatProblems, preflight } from "./preflight.ts";
-import { notReadyReason, objectStoreDeployment, systemDeployments, waitUntilReady } from "./readiness.ts";
-import type { ReadinessCheck } from "./readiness.ts";
+import { objectStoreDeployment, systemDeployments } from "./readiness.ts";
 import type { PhaseLog, Reporter } from "./report.ts";
+import { importImages, waitForNode, waitForServices } from "./startup.ts";
 import { readStatus } from "./supervisor/status.ts";
 import type { ServiceStatus } from "./supervisor/service.ts";
+import { startWorkers } from "./workers.ts";
 
 export { missingArtifacts, missingCommands } from "./artifacts/artifacts.ts";
 export type { Extras } from "./artifacts/artifacts.ts";
@@ -35,6 +33,8 @@ export interface ClusterOptions extends Extras {
   readonly stateDir: string;
   /** Directory of downloads and builds, shared by all clusters on the machine. */
   readonly cacheDir: string;
+  /** More than one are workers beside a control node. Must be the same at every start of a cluster. @default 1 */
+  readonly nodes?: number;
   readonly report: Reporter;
 }
 
@@ -61,13 +61,9 @@ export interface ClusterStatus {
 /** Whether a cluster can have this name: at most 40 lower case letters, digits and dashes. */
 export const isClusterName = (name: string): boolean => /^[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?$/.test(name);
 
-const SERVICES_MS = 180_000;
-const SYSTEM_PODS_MS = 120_000;
-const PARALLEL_IMPORTS = 2;
-
 /**
  * Starts the cluster: returns immediately if it runs, restarts it from existing data, or creates it. If a start was
- * killed, the next one continues it. Resolves when the node, CoreDNS, the volume provisioner and the object store of a
+ * killed, the next one continues it. Resolves when the nodes, CoreDNS, the volume provisioner and the object store of a
  * cluster with operators are ready and every image is imported. Rejects with the machine's missing prerequisites, or with an error that names the log.
  */
 export async function start(options: ClusterOptions): Promise<Cluster> {
@@ -98,12 +94,12 @@ export async function start(options: ClusterOptions): Promise<Cluster> {
     const pid = await report.phase("Starting the node", (log) => ensureNode(options, spec, log));
     // In parallel, so that the images are imported when the first pods start.
     await Promise.all([
-      report.phase("Starting the Kubernetes components", (log) =>
-        waitUntilReady(servicesCheck(spec), SERVICES_MS, (text) => log.note(text)),
-      ),
-      importImages(report, pid, artifacts.images),
+      report.phase("Starting the Kubernetes components", (log) => waitForServices(spec, log)),
+      importImages(report, pid, artifacts.images, "Importing images"),
     ]);
-    await report.phase("Waiting for the system pods", (log) => waitForSystemPods(spec, log));
+    const deployments = options.operators === true ? [...systemDeployments, objectStoreDeployment] : systemDeployments;
+    await report.phase("Waiting for the system pods", (log) => waitForNode(spec, deployments, log));
+    await startWorkers(spec, artifacts.images, report);
     const cluster = clusterOf(spec);
     const { monitoringManifests: manifests, images } = artifacts;
     if (manifests !== undefined) {
@@ -179,6 +175,7 @@ function specFor(options: ClusterOptions, artifacts: Artifacts): NodeSpec {
     // A running node keeps its link.
     link: findNode(stateDir) === undefined ? link : readSpec(stateDir).link,
     cgroup: cgroupName(options),
+    ...((options.nodes ?? 1) > 1 && { workers: options.nodes }),
     artifacts: {
       kubernetes: artifacts.kubernetes,
       kubectl: path.join(artifacts.kubernetes, "kubectl"),
@@ -213,61 +210,14 @@ async function ensureNode(options: ClusterOptions, spec: NodeSpec, log: PhaseLog
   return isSame ? running : bootNode(spec);
 }
 
-/** Stops the node and removes its cgroups and network link. Data in the state directory are kept. */
+/** Stops the node and its workers, and removes their cgroups and the network link. Data in the state directory are kept. */
 async function stopNode(options: ClusterOptions): Promise<void> {
-  await shutDownNode(options.stateDir);
+  const { workers } = layout(options.stateDir);
+  const ofWorkers = existsSync(workers) ? readdirSync(workers).map((name) => path.join(workers, name)) : [];
+  await Promise.all([options.stateDir, ...ofWorkers].map(shutDownNode));
   // Cgroups first, with any process left in them: the kernel removes the link when the last process has exited.
   await removeCgroups(cgroupName(options));
   await removeLink(linkName(options.stateDir));
-}
-
-/** Lists components that are not ready, with the logs of those that exited. Throws if the node has exited. */
-const servicesCheck =
-  ({ stateDir }: NodeSpec): ReadinessCheck =>
-  () => {
-    if (findNode(stateDir) === undefined) throw new Error(`the node has exited, see ${nodeLog(stateDir)}`);
-    const node = readStatus(stateDir);
-    if (node?.phase === "running") return undefined;
-    const waiting = (node?.services ?? []).filter(({ state }) => state === "starting" || state === "restarting");
-    const names = waiting.map(({ name, lastExit }) =>
-      lastExit === undefined ? name : `${name} (last exit: ${lastExit}, see ${serviceLog(stateDir, name)})`,
-    );
-    return [node?.problem, `waiting for ${names.join(", ") || "the next component"}`]
-      .filter((each) => each !== undefined)
-      .join("; ");
-  };
-
-/** Imports missing images, smallest first: the system pods' images are small. */
-async function importImages(report: Reporter, pid: number, images: readonly ImageArchive[]): Promise<void> {
-  const missing = await missingImages(pid, images);
-  if (missing.length === 0) return;
-  const sizes = await Promise.all(missing.map(async (image) => ({ image, size: (await stat(image.archive)).size })));
-  const queue = sizes.sort((a, b) => a.size - b.size).map(({ image }) => image);
-  await report.phase("Importing images", async (log) => {
-    const worker = async () => {
-      for (let image = queue.shift(); image !== undefined; image = queue.shift()) {
-        log.note(image.reference);
-        await importImage(pid, image);
-      }
-    };
-    await Promise.all(Array.from({ length: PARALLEL_IMPORTS }, worker));
-  });
-}
-
-async function waitForSystemPods(spec: NodeSpec, log: PhaseLog): Promise<void> {
-  const api = new Api(layout(spec.stateDir).kubeconfig);
-  const startedAt = readStatus(spec.stateDir)?.startedAt ?? 0;
-  const deployments =
-    spec.images.objectStore === undefined ? systemDeployments : [...systemDeployments, objectStoreDeployment];
-  try {
-    await waitUntilReady(
-      () => notReadyReason(api, spec.nodeName, startedAt, deployments),
-      SYSTEM_PODS_MS,
-      (text) => log.note(text),
-    );
-  } finally {
-    api.close();
-  }
 }
 
 function clusterOf(spec: NodeSpec): Cluster {

@@ -22,7 +22,7 @@ interface Deployment {
 
 const POLL_MS = 250;
 
-interface SystemDeployment {
+export interface SystemDeployment {
   readonly namespace: string;
   readonly name: string;
   /** Of its pods. */

@@ -38,6 +38,7 @@ interface ContainerStatus {
 /** The fields of a pod that the tests read. */
 export interface Pod extends KubernetesObject {
   readonly spec: {
+    readonly nodeName?: string;
     readonly initContainers?: readonly { name: string }[];
     readonly containers: readonly { name: string }[];
   };

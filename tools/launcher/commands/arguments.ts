@@ -1,5 +1,6 @@
 /** The arguments of the launcher's commands. */
 import { parseArgs } from "node:util";
+import { parseNodes } from "../pulumi/nodes.ts";
 import { targetOf, type Target } from "../pulumi/target.ts";
 import { requireOneValue } from "../terminal/option-values.ts";
 import { UsageError } from "../terminal/usage-error.ts";
@@ -12,6 +13,8 @@ export interface Options {
   readonly rest: readonly string[];
   /** Whether `npm start` adds a Prometheus. */
   readonly monitoring: boolean;
+  /** The number of nodes that `npm start` asks for. */
+  readonly nodes?: number;
 }
 
 const options = {
@@ -21,7 +24,7 @@ const options = {
   help: { type: "boolean", short: "h" },
 } as const;
 
-const startOptions = { ...options, monitoring: { type: "boolean" } } as const;
+const startOptions = { ...options, monitoring: { type: "boolean" }, nodes: { type: "string" } } as const;
 
 /** Commands with words of their own beside the launcher's options. */
 const commandsWithWords = ["kubectl", "pulumi", "connect", "backups", "restore", "search"];
@@ -34,7 +37,8 @@ export function parseArguments(command: string, args: readonly string[]): Option
     requireOneValue(tokens);
     const isChosen = [values.context, values.state, values.stack].some((value) => value !== undefined);
     const monitoring = "monitoring" in values && values.monitoring === true;
-    return { help: values.help ?? false, ...(isChosen && { target: targetOf(values) }), rest, monitoring };
+    const nodes = "nodes" in values && typeof values.nodes === "string" && { nodes: parseNodes(values.nodes) };
+    return { help: values.help ?? false, ...(isChosen && { target: targetOf(values) }), rest, monitoring, ...nodes };
   } catch (error) {
     throw new UsageError(`${(error as Error).message}\nSee: npm run ${command} -- --help`);
   }

@@ -7,9 +7,9 @@ const readingDefault = `Without an embedded cluster "local", the default is the 
 kubeconfig, or in another embedded cluster. If there are several, they are listed with the options to type.`;
 
 const texts: Readonly<Record<string, string>> = {
-  start: `Usage: npm start [-- [--stack NAME] [--context NAME | --state NAME] [--monitoring]]
+  start: `Usage: npm start [-- [--stack NAME] [--context NAME | --state NAME] [--nodes N] [--monitoring]]
 
-Deploys the data layer: prepares the tools, starts an embedded single-node Kubernetes cluster, and updates the stack in
+Deploys the data layer: prepares the tools, starts an embedded Kubernetes cluster, and updates the stack in
 it. Skips what is up to date. Repairs what somebody has changed or deleted: it compares each object with the stack,
 lists the differences and removes them. After an interruption, rerun it: it resumes. Tells an image that cannot be pulled
 at once, with the setting to change. Prints a table of the stores at the end.
@@ -18,6 +18,8 @@ at once, with the setting to change. Prints a table of the stores at the end.
   --context NAME   deploy to this context of your kubeconfig instead of the embedded cluster, with the upstream images;
                    uses no other context; can deploy any stack
   --state NAME     use another embedded cluster of this name (default: the stack's name). A state keeps its stack
+  --nodes N        run the layer on N nodes, 1 to 5 (default 1). Several are workers, each in its own zone, beside a
+                   control node. The number stays until "npm run down". A start brings back workers that are dead
   --monitoring     also run Prometheus and Alertmanager in the embedded cluster, and the exporters of all stores; they
                    stay until "npm run down"
   --help           print this help

@@ -18,6 +18,7 @@ import { configurationFiles, refreshConfiguration, sourceOf } from "./configurat
 import { forgetOldFailures } from "./downloads.ts";
 import { otherLayers } from "./layers.ts";
 import { hasMonitoring } from "./monitoring.ts";
+import { nodesOf } from "./nodes.ts";
 import { setObjectStoreCredentials } from "./object-store-credentials.ts";
 import { linkPlugins, type Plugin } from "./plugins.ts";
 import { preparePolicyPack } from "./policy-pack.ts";
@@ -87,7 +88,7 @@ export async function prepare(
   const [tools, cluster] = await withBuilds(needs, report, () =>
     Promise.all([
       prepareTools(name, cli, report),
-      userCluster ?? start({ ...clusterOptions(name, report), ...extras }),
+      userCluster ?? start({ ...clusterOptions(name, report), ...extras, nodes: nodesOf(target) }),
     ]),
   );
   const environment = { ...environmentOf(target, cluster, tools.directory), plugins: tools.plugins, report };
@@ -194,7 +195,12 @@ async function configurationOf(target: Target, { context }: Environment["cluster
   const file = readStackFile(target.stack);
   if (target.context === undefined) {
     const monitoring = hasMonitoring(target);
-    return sourceConfiguration(file, { context, stateDir: stateDirectory(target.name), monitoring });
+    return sourceConfiguration(file, {
+      context,
+      stateDir: stateDirectory(target.name),
+      monitoring,
+      nodes: nodesOf(target),
+    });
   }
   // Asked once: the cluster's default may change, the volumes stay.
   const known = section(await sourceOf(files(target)), "cluster")["storageClass"] as string | undefined;

@@ -2,6 +2,7 @@
 import type { Mapping } from "../../../components/settings/merge-patch.ts";
 import { operatorFiles } from "../../local/index.ts";
 import { prometheus } from "../../local/monitoring.ts";
+import { workerPool } from "../../local/node/topology.ts";
 import { isForEmbeddedCluster, needsOperators, project, section, type StackFile } from "./stack-files.ts";
 
 const key = (name: string) => `${project}:${name}`;
@@ -16,6 +17,8 @@ export interface ConfiguredCluster {
   readonly storageClass?: string | undefined;
   /** Whether an embedded cluster has a Prometheus. @default false */
   readonly monitoring?: boolean;
+  /** Number of nodes for the layer in an embedded cluster. @default 1 */
+  readonly nodes?: number;
 }
 
 /**
@@ -23,7 +26,7 @@ export interface ConfiguredCluster {
  * ones. An embedded cluster has the manifests of operators as files.
  */
 export function sourceConfiguration(file: StackFile, cluster: ConfiguredCluster): Mapping {
-  const { context, stateDir, storageClass, monitoring = false } = cluster;
+  const { context, stateDir, storageClass, monitoring = false, nodes = 1 } = cluster;
   const config: Record<string, unknown> = { ...file.config };
   config[key("cluster")] = {
     ...(storageClass !== undefined && { storageClass }),
@@ -33,7 +36,17 @@ export function sourceConfiguration(file: StackFile, cluster: ConfiguredCluster)
   if (stateDir === undefined && isForEmbeddedCluster(file)) delete config[key("images")];
   if (stateDir !== undefined && needsOperators(file)) config[key("operators")] = operatorSettings(file, stateDir);
   if (monitoring) config[key("monitoring")] = { ...section(file, "monitoring"), namespace: prometheus.namespace };
-  return { ...file, config };
+  return { ...file, config: { ...config, ...(nodes > 1 && workerSettings(file, nodes)) } };
+}
+
+/** Puts both pools on the workers. From three workers on, PostgreSQL's servers must be apart, as in production. */
+function workerSettings(file: StackFile, workers: number): Mapping {
+  const pool = () => ({ nodeSelector: { [workerPool.key]: workerPool.value }, tolerations: [{ ...workerPool }] });
+  const { spread, ...postgresql } = section(file, "postgresql");
+  return {
+    [key("nodePools")]: { stateful: pool(), default: pool() },
+    ...(spread !== undefined && workers >= 3 && { [key("postgresql")]: postgresql }),
+  };
 }
 
 /** The stack's operators, installed from the embedded cluster's files. */

@@ -6,7 +6,7 @@ readOnlyPort: 0
 authentication:
   anonymous: { enabled: false }
   webhook: { enabled: true }
-  x509: { clientCAFile: "${PKI}/ca.crt" }
+  x509: { clientCAFile: "${CONTROL_PKI}/ca.crt" }
 authorization: { mode: Webhook }
 tlsCertFile: ${PKI}/kubelet.crt
 tlsPrivateKeyFile: ${PKI}/kubelet.key

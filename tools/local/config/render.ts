@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import { clusterDomain, dnsServiceAddress, layout, podCidr, writeAtomically, type NodeSpec } from "../node/spec.ts";
+import { controlOf, podCidrOf } from "../node/topology.ts";
 
 const files = {
   "authentication.yaml": "authentication.yaml",
@@ -18,10 +19,12 @@ export async function renderConfig(spec: NodeSpec): Promise<void> {
     CGROUP: spec.cgroup,
     CLUSTER_DOMAIN: clusterDomain,
     CNI_DIRECTORY: path.join(config, "cni"),
+    CONTROL_PKI: layout(controlOf(spec).stateDir).pki,
     DNS_ADDRESS: dnsServiceAddress,
     KUBECONFIGS: kubeconfigs,
     NODE_ADDRESS: spec.link.nodeAddress,
     NODE_NAME: spec.nodeName,
+    NODE_POD_CIDR: spec.workers === undefined ? podCidr : podCidrOf(spec.worker?.number ?? 0),
     PAUSE_IMAGE: spec.images.pause,
     PKI: pki,
     POD_CIDR: podCidr,

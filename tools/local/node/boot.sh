@@ -3,8 +3,8 @@
 # system, /dev, /proc, /sys and network, then executes the node's init. On the host, only the cgroup directories and one
 # end of the network link are visible.
 #
-# In:  NODE_NAME CGROUP STATE_DIR ROOTFS CHECKOUT CACHE_DIR NODE_BINARY LINK HOST_ADDRESS NODE_ADDRESS PREFIX SERVICE_CIDR
-#      file descriptor 3: the host's network namespace
+# In:  NODE_NAME CGROUP STATE_DIR ROOTFS CHECKOUT CACHE_DIR NODE_BINARY, and what network.sh needs
+#      CLUSTER_DIR: the control node's STATE_DIR, which contains those of the workers
 set -eu
 here=$(dirname "$0")
 
@@ -18,7 +18,8 @@ sh "$here/cgroups.sh" "$CGROUP" "$$"
 
 root=$STATE_DIR/root
 data=$STATE_DIR/data
-mkdir -p "$root" "$data/containerd" "$data/etcd" "$data/kubelet" "$data/volumes" "$data/pod-logs"
+volumes=$CLUSTER_DIR/data/volumes
+mkdir -p "$root" "$data/containerd" "$data/etcd" "$data/kubelet" "$volumes" "$data/pod-logs"
 chmod 0700 "$STATE_DIR" "$data" "$data/etcd"
 
 # The overlay's upper layer is a tmpfs: only the data directories outlive the node.
@@ -56,7 +57,7 @@ ln -s /proc/self/fd/2 "$root/dev/stderr"
 mount --bind "$data/containerd" "$root/var/lib/containerd"
 mount --bind "$data/etcd" "$root/var/lib/etcd"
 mount --bind "$data/kubelet" "$root/var/lib/kubelet"
-mount --bind "$data/volumes" "$root/var/lib/volumes"
+mount --bind "$volumes" "$root/var/lib/volumes"
 mount --bind "$data/pod-logs" "$root/var/log/pods"
 
 # Mounted at the same paths as on the host. The state directory comes last because it may be inside the checkout.
@@ -68,7 +69,18 @@ bind() { # DIRECTORY ro|rw
 bind "$CHECKOUT" ro
 bind "$CACHE_DIR" ro
 bind "$(dirname "$NODE_BINARY")" ro
-bind "$STATE_DIR" rw
+bind "$CLUSTER_DIR" rw
+
+# kube-network-policies finds the pod of an address in the CNI's records, so it needs those of all nodes.
+if [ "$WORKERS" != 0 ]; then
+  cni=$CLUSTER_DIR/data/cni
+  rm -rf "$cni/leases-$NUMBER"
+  mkdir -p "$cni/leases-$NUMBER" "$cni/leases" "$cni/results" "$root/run/cni/networks/pods" "$root/var/lib/cni/results"
+  seq -f "../leases-$NUMBER/10.244.$NUMBER.%g" 2 254 | xargs ln -sft "$cni/leases"
+  mount --bind "$cni/leases-$NUMBER" "$root/run/cni/networks/pods"
+  mount --bind "$cni/results" "$root/var/lib/cni/results"
+  ln -s "$cni/leases" "$root/run/cni/all-leases"
+fi
 
 # The kubelet writes these sysctls, which are not namespaced: bind-mount copies to leave the host's unchanged.
 mkdir -p "$root/run/sysctl"

@@ -1,9 +1,12 @@
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
+import { mkdir, rename, rm } from "node:fs/promises";
+import path from "node:path";
 import { promisify } from "node:util";
 import type { ImageArchive } from "../artifacts/artifacts.ts";
 import { waitUntilReady } from "../readiness.ts";
 import { acceptsConnections } from "../supervisor/probes.ts";
+import { layout } from "./spec.ts";
 
 const run = promisify(execFile);
 const ARCHIVE_LABEL = "local.bana/archive";
@@ -30,6 +33,22 @@ export async function missingImages(pid: number, images: readonly ImageArchive[]
 export async function importImage(pid: number, { reference, archive }: ImageArchive): Promise<void> {
   await ctr(pid, "images", "import", archive);
   await ctr(pid, "images", "label", reference, PINNED_LABEL, `${ARCHIVE_LABEL}=${keyOf(archive)}`);
+}
+
+/**
+ * Gives a new node the images of a stopped node that has never run a pod. Arguments are state directories. Files are hard
+ * links, except for the databases, which containerd changes in place.
+ */
+export async function cloneImages(from: string, to: string): Promise<void> {
+  const [source, target] = [layout(from).containerd, layout(to).containerd];
+  const partial = `${target}.partial`;
+  await rm(partial, { recursive: true, force: true });
+  await mkdir(path.dirname(target), { recursive: true, mode: 0o700 });
+  await run("cp", ["--archive", "--link", source, partial]);
+  for (const file of ["io.containerd.metadata.v1.bolt/meta.db", "io.containerd.snapshotter.v1.overlayfs/metadata.db"]) {
+    await run("cp", ["--remove-destination", path.join(source, file), path.join(partial, file)]);
+  }
+  await rename(partial, target);
 }
 
 function keyOf(archive: string): string {

@@ -5,6 +5,7 @@ import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { layout, serviceCidr, type NodeSpec } from "./spec.ts";
 import { signal } from "./cleanup.ts";
+import { bridge, controlOf } from "./topology.ts";
 
 const POLL_MS = 50;
 /** Longer than the supervisor's slowest graceful shutdown. */
@@ -26,8 +27,10 @@ export async function bootNode(spec: NodeSpec): Promise<number> {
   await mkdir(files.logs, { recursive: true, mode: 0o700 });
   await rm(files.pid, { force: true });
   await rm(files.status, { force: true });
+  const linkedTo = spec.worker === undefined ? "self" : findNode(spec.worker.control.stateDir);
+  if (linkedTo === undefined) throw new Error(`cannot start ${spec.nodeName}: the control node is not running`);
   const log = openSync(nodeLog(spec.stateDir), "a", 0o600);
-  const hostNetwork = openSync("/proc/self/ns/net", "r");
+  const hostNetwork = openSync(`/proc/${linkedTo}/ns/net`, "r");
   const node = spawn(
     "unshare",
     ["--mount", "--pid", "--net", "--ipc", "--uts", "--fork", "--", "sh", path.join(import.meta.dirname, "boot.sh")],
@@ -101,6 +104,11 @@ function bootEnvironment(spec: NodeSpec): Record<string, string> {
     NODE_ADDRESS: spec.link.nodeAddress,
     PREFIX: String(spec.link.prefix),
     SERVICE_CIDR: serviceCidr,
+    CLUSTER_DIR: controlOf(spec).stateDir,
+    API_ADDRESS: controlOf(spec).link.nodeAddress,
+    WORKERS: String(spec.workers ?? 0),
+    NUMBER: String(spec.worker?.number ?? 0),
+    BRIDGE: bridge,
   };
 }
 

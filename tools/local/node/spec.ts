@@ -6,7 +6,7 @@ import type { Link } from "./link.ts";
 
 /** Specification of one node. The host writes it to `node.json` in the state directory; the supervisor reads it. */
 export interface NodeSpec {
-  /** Name of the Node object, its host name and its kubeconfig context: `bana-<cluster>`. */
+  /** Name of the Node object, its host name and its kubeconfig context: `bana-<cluster>`, or `worker-<number>`. */
   readonly nodeName: string;
   readonly stateDir: string;
   readonly cacheDir: string;
@@ -17,6 +17,10 @@ export interface NodeSpec {
   readonly link: Link;
   /** Name of the node's cgroup in every hierarchy. */
   readonly cgroup: string;
+  /** Number of the cluster's workers; unset in a single-node cluster. */
+  readonly workers?: number;
+  /** Only in a worker. Its link leads to the control node instead of the host. */
+  readonly worker?: { readonly number: number; readonly zone: string; readonly control: NodeSpec };
   readonly artifacts: {
     /** Directory of the servers of Kubernetes. */
     readonly kubernetes: string;
@@ -53,6 +57,9 @@ export const layout = (stateDir: string) => ({
   pki: path.join(stateDir, "pki"),
   config: path.join(stateDir, "config"),
   logs: path.join(stateDir, "logs"),
+  containerd: path.join(stateDir, "data", "containerd"),
+  /** Only in a cluster with workers: a state directory for each. */
+  workers: path.join(stateDir, "workers"),
   /** Only in a cluster with operators: their manifests, and the folder `certificates`. */
   operators: path.join(stateDir, "operators"),
   objectStoreCredentials: path.join(stateDir, "object-store", "credentials.json"),
@@ -67,7 +74,7 @@ export function clusterId(stateDir: string): string {
 export function sourcesDigest(): string {
   const local = path.dirname(import.meta.dirname);
   const hash = createHash("sha256");
-  for (const folder of ["config", "manifests", "node", "object-store", "pki", "supervisor"]) {
+  for (const folder of ["config", "manifests", "node", "object-store", "pki", "supervisor", "workers"]) {
     for (const file of readdirSync(path.join(local, folder)).sort()) {
       hash.update(file).update(readFileSync(path.join(local, folder, file)));
     }

@@ -4,6 +4,7 @@ import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import { stringify } from "yaml";
 import { apiServiceAddress, clusterDomain, layout, writeAtomically, type NodeSpec } from "../node/spec.ts";
+import { controlOf } from "../node/topology.ts";
 import { certificateAuthority, isCurrent, leafCertificate } from "./certificate.ts";
 import type { KeyPair, LeafRequest, Subject } from "./certificate.ts";
 import { loadOrCreate } from "./stored.ts";
@@ -57,7 +58,12 @@ export async function preparePki(spec: NodeSpec): Promise<void> {
   await mkdir(pki, { recursive: true, mode: 0o700 });
   await mkdir(kubeconfigs, { recursive: true, mode: 0o700 });
   const authorities = {
-    ca: await loadOrCreate(pki, "ca", () => certificateAuthority("kubernetes"), alwaysValid),
+    ca: await loadOrCreate(
+      layout(controlOf(spec).stateDir).pki,
+      "ca",
+      () => certificateAuthority("kubernetes"),
+      alwaysValid,
+    ),
     "etcd-ca": await loadOrCreate(pki, "etcd-ca", () => certificateAuthority("etcd"), alwaysValid),
   };
   await prepareServiceAccountKey(pki);
@@ -75,7 +81,7 @@ export async function preparePki(spec: NodeSpec): Promise<void> {
   for (const [name, subject] of Object.entries(users(spec))) {
     const pair = await leaf(`user-${name}`, { ...subject, authority: "ca", usages: ["client"] });
     const file = name === "admin" ? kubeconfig : path.join(kubeconfigs, name);
-    await writeAtomically(file, kubeconfigText(spec, authorities.ca.certificate, name, pair));
+    await writeAtomically(file, kubeconfigText(controlOf(spec), authorities.ca.certificate, name, pair));
   }
 }
 

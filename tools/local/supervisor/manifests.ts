@@ -5,11 +5,12 @@ import path from "node:path";
 import { promisify } from "node:util";
 import { fill } from "../config/render.ts";
 import { clusterDomain, dnsServiceAddress, layout, writeAtomically, type NodeSpec } from "../node/spec.ts";
+import { anyVolumeLabel } from "../node/topology.ts";
 import type { ObjectStoreCredentials } from "../operators.ts";
 
 const sources = path.dirname(import.meta.dirname);
 
-/** Renders and applies the system objects in `tools/local/manifests`, and those of the object store if the node has one. */
+/** Renders and applies the system objects in `tools/local/manifests`, and those for workers and the object store if there are any. */
 export async function applyManifests(spec: NodeSpec): Promise<void> {
   const { objectStore } = spec.images;
   const values = {
@@ -19,6 +20,7 @@ export async function applyManifests(spec: NodeSpec): Promise<void> {
     HELPER_IMAGE: spec.images.helper,
     LOCAL_PATH_PROVISIONER_IMAGE: spec.images.localPathProvisioner,
   };
+  if (spec.workers !== undefined) await applyFolder(spec, "workers", { ANY_VOLUME_LABEL: anyVolumeLabel });
   await applyFolder(spec, "manifests", values);
   if (objectStore === undefined) return;
   const credentials = readFileSync(layout(spec.stateDir).objectStoreCredentials, "utf8");

@@ -1,5 +1,6 @@
 import path from "node:path";
 import { clusterDomain, layout, serviceCidr, type NodeSpec } from "../node/spec.ts";
+import { workerPool } from "../node/topology.ts";
 import { acceptsConnections, hasQueueReader, respondsOk } from "./probes.ts";
 import type { ServiceDefinition } from "./service.ts";
 
@@ -9,8 +10,17 @@ const POLICY_QUEUE = 100;
 /** Startup step that applies `manifests/`. Services that need those RBAC rules or objects list it in `after`. */
 export const MANIFESTS = "manifests";
 
-/** The components of the cluster and their dependencies. */
+const runsOnWorkers = (name: string) => ["containerd", "kube-proxy", "kube-network-policies", "kubelet"].includes(name);
+
+/** The components of a node and their dependencies. */
 export function services(spec: NodeSpec): readonly ServiceDefinition[] {
+  if (spec.worker === undefined) return allServices(spec);
+  return allServices(spec)
+    .filter(({ name }) => runsOnWorkers(name))
+    .map((service) => ({ ...service, after: service.after.filter(runsOnWorkers) }));
+}
+
+function allServices(spec: NodeSpec): readonly ServiceDefinition[] {
   const { nodeAddress } = spec.link;
   const { config, kubeconfigs, pki } = layout(spec.stateDir);
   const inPki = (file: string) => path.join(pki, file);
@@ -84,6 +94,11 @@ export function services(spec: NodeSpec): readonly ServiceDefinition[] {
         "service-account-key-file": inPki("service-account.pub"),
         "service-account-signing-key-file": inPki("service-account.key"),
         "service-cluster-ip-range": serviceCidr,
+        // For workers/movable-volumes.yaml.
+        ...(spec.workers !== undefined && {
+          "feature-gates": "MutatingAdmissionPolicy=true",
+          "runtime-config": "admissionregistration.k8s.io/v1beta1=true",
+        }),
         profiling: "false",
       }),
       env: memory("1GiB"),
@@ -134,9 +149,9 @@ export function services(spec: NodeSpec): readonly ServiceDefinition[] {
         ...flagList({
           kubeconfig: kubeconfig("kube-network-policies"),
           "node-name": spec.nodeName,
-          // Must match config/cni.conflist.
+          // Must match config/cni.conflist and node/boot.sh.
           "cni-network": "pods",
-          "cni-leases": "/run/cni/networks/pods",
+          "cni-leases": spec.workers === undefined ? "/run/cni/networks/pods" : "/run/cni/all-leases",
           "metrics-bind-address": "127.0.0.1:9080",
           "nfqueue-id": String(POLICY_QUEUE),
         }),
@@ -152,6 +167,10 @@ export function services(spec: NodeSpec): readonly ServiceDefinition[] {
         kubeconfig: kubeconfig("kubelet"),
         "hostname-override": spec.nodeName,
         "node-ip": nodeAddress,
+        ...(spec.worker && {
+          "node-labels": `${workerPool.key}=${workerPool.value},topology.kubernetes.io/zone=${spec.worker.zone}`,
+          "register-with-taints": `${workerPool.key}=${workerPool.value}:${workerPool.effect}`,
+        }),
         // Statistics of each container are read for evictions only.
         "housekeeping-interval": "30s",
       }),

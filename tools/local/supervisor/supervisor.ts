@@ -38,7 +38,7 @@ export class Supervisor {
     await Promise.all(this.#services.map(({ definition }) => this.#whenReady(definition.name)));
     this.#phase = this.#phase === "starting" ? "running" : this.#phase;
     this.#report();
-    await this.#volumeExpansion.run();
+    if (this.#spec.worker === undefined) await this.#volumeExpansion.run();
   }
 
   /** Stops the kubelet first, so that no pod restarts, then pods and the other components, and etcd last. */

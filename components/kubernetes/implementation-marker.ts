@@ -22,10 +22,11 @@ interface Marked {
 export function refuseOtherImplementation(section: string, before: Marked, after: Marked): void {
   const [now, wanted] = [before.data?.implementation, after.data?.implementation];
   if (now === undefined || now === wanted) return;
+  const guide = section === "kafka" ? 'docs/kafka-on-strimzi.md, "What is protected"' : "docs/move-postgresql.md";
   throw new Error(
     `${section} runs on ${now}, and its data stays there: ${String(wanted)} would start empty. ` +
       `Set it back with ${setCommand(`${section}.implementation`, now)}. ` +
-      `docs/operations.md, "Move to another implementation", has the way that keeps the data`,
+      `To move the data, see ${guide}`,
   );
 }
 

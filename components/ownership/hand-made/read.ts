@@ -36,7 +36,8 @@ const logins: Readonly<Record<string, string>> = {
   "nx-typesense": "nx-typesense-secret-password",
 };
 
-const otherWay = 'Move the data with a dump or by replication: docs/operations.md, "Move to another implementation"';
+const otherWay =
+  'Move the data with a dump (docs/move-postgresql.md) or by replication (docs/kafka-on-strimzi.md, "What is protected")';
 
 /** Runs a command in a server. */
 type Look = (place: Place, purpose: string, ...argv: readonly string[]) => Promise<string>;

@@ -25,10 +25,8 @@ export class ApiServer {
   readonly #server: Server;
 
   constructor(answer: (request: ApiRequest) => Answer) {
-    const pair = selfSignedCertificate({ commonName: "api-server", usages: ["server"], altNames: ["127.0.0.1"] });
-    writeFileSync(path.join(this.account, "ca.crt"), pair.certificate);
     writeFileSync(path.join(this.account, "token"), "token-of-the-pod");
-    this.#server = createServer({ key: pair.key, cert: pair.certificate }, (incoming, response) => {
+    this.#server = createServer((incoming, response) => {
       const parts: Buffer[] = [];
       incoming.on("data", (part: Buffer) => parts.push(part));
       incoming.on("end", () => {
@@ -49,6 +47,9 @@ export class ApiServer {
 
   /** Starts it. Returns the variables with which a pod finds it. */
   async start(): Promise<NodeJS.ProcessEnv> {
+    const pair = await selfSignedCertificate({ commonName: "api-server", usages: ["server"], altNames: ["127.0.0.1"] });
+    writeFileSync(path.join(this.account, "ca.crt"), pair.certificate);
+    this.#server.setSecureContext({ key: pair.key, cert: pair.certificate });
     this.#server.listen(0, "127.0.0.1");
     await once(this.#server, "listening");
     const { port } = this.#server.address() as AddressInfo;

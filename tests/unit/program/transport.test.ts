@@ -15,13 +15,7 @@ import { certificateAuthority, leafCertificate } from "../../../tools/local/pki/
 import { clusterWith, type TestObject } from "./cluster.ts";
 import { answerCommand } from "./commands.ts";
 
-const authority = certificateAuthority("cluster");
-const altNames = ["api.invalid", "127.0.0.1"];
-const { key, certificate: cert } = leafCertificate(authority, {
-  commonName: "any",
-  usages: ["server", "client"],
-  altNames,
-});
+let tls: { readonly key: string; readonly cert: string; readonly ca: string };
 const folder = mkdtempSync(path.join(tmpdir(), "transport-"));
 const kubeconfig = path.join(folder, "config");
 const addressOf = (server: Server) => `127.0.0.1:${portOf(server)}`;
@@ -33,7 +27,7 @@ let statuses: number[];
 const reset = 0;
 
 /** Demands a client certificate. When it refuses a token, the kubeconfig gets a new one. */
-const server = https.createServer({ key, cert, ca: authority.certificate, requestCert: true }, (request, response) => {
+const server = https.createServer({ requestCert: true }, (request, response) => {
   if (statuses[0] === reset && request.url !== "/api/v1") {
     statuses.shift();
     return void request.socket.destroy();
@@ -58,8 +52,8 @@ proxy.on("connect", ({ url }, client) => {
 });
 
 function configure(host: string, token = "valid"): void {
-  const cluster = { server: `https://${host}`, "certificate-authority-data": btoa(authority.certificate) };
-  const user = { token, "client-certificate-data": btoa(cert), "client-key-data": btoa(key) };
+  const cluster = { server: `https://${host}`, "certificate-authority-data": btoa(tls.ca) };
+  const user = { token, "client-certificate-data": btoa(tls.cert), "client-key-data": btoa(tls.key) };
   const contexts = [{ name: "any", context: { cluster: "any", user: "any" } }];
   writeFileSync(
     kubeconfig,
@@ -88,7 +82,14 @@ const calls = {
   command: 'execute({ namespace: "a", pod: "b", container: "c" }, { argv: ["psql"] })',
 };
 
-beforeAll(() => Promise.all([server, proxy].map((each) => once(each.listen(0, "127.0.0.1"), "listening"))));
+beforeAll(async () => {
+  const authority = await certificateAuthority("cluster");
+  const altNames = ["api.invalid", "127.0.0.1"];
+  const leaf = await leafCertificate(authority, { commonName: "any", usages: ["server", "client"], altNames });
+  tls = { key: leaf.key, cert: leaf.certificate, ca: authority.certificate };
+  server.setSecureContext(tls);
+  await Promise.all([server, proxy].map((each) => once(each.listen(0, "127.0.0.1"), "listening")));
+});
 beforeEach(() => {
   statuses = [];
   configure(addressOf(server));

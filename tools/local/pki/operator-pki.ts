@@ -1,4 +1,4 @@
-import { isCurrent, selfSignedCertificate, type LeafRequest } from "./certificate.ts";
+import type { LeafRequest } from "./certificate.ts";
 import { loadOrCreate } from "./stored.ts";
 
 /**
@@ -12,6 +12,8 @@ const certificates: Readonly<Record<"server" | "client", LeafRequest>> = {
 
 /** Creates `server.crt`, `server.key`, `client.crt` and `client.key` in `directory`; renews those that expire soon. */
 export async function prepareOperatorCertificates(directory: string): Promise<void> {
+  // Every command imports this file, and few need the library.
+  const { isCurrent, selfSignedCertificate } = await import("./certificate.ts");
   for (const [name, request] of Object.entries(certificates)) {
     await loadOrCreate(
       directory,

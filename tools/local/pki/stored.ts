@@ -11,7 +11,7 @@ import type { KeyPair } from "./certificate.ts";
 export async function loadOrCreate(
   directory: string,
   name: string,
-  create: () => KeyPair,
+  create: () => Promise<KeyPair>,
   isValid: (certificate: string) => boolean,
 ): Promise<KeyPair> {
   const keyFile = path.join(directory, `${name}.key`);
@@ -20,7 +20,7 @@ export async function loadOrCreate(
     const pair = { key: readFileSync(keyFile, "utf8"), certificate: readFileSync(certificateFile, "utf8") };
     if (isValid(pair.certificate) && matchesKey(pair)) return pair;
   }
-  const pair = create();
+  const pair = await create();
   await writeAtomically(keyFile, pair.key);
   await writeAtomically(certificateFile, pair.certificate);
   return pair;

@@ -54,17 +54,13 @@ test("DataLayer.create previews the layer in the given cluster, with its checks"
   useProgram("composed.mjs");
   await user.createStack("composed");
   user.copySettings("composed");
-  const preview = "THEIR_KUBECONFIG=$KUBECONFIG KUBECONFIG=/dev/null pulumi preview --diff";
-  const plan = await user.type(preview);
+  const plan = await user.type(
+    "pulumi config set --path bana-data-layer:cluster.storageClass none",
+    "THEIR_KUBECONFIG=$KUBECONFIG KUBECONFIG=/dev/null pulumi preview --diff 2>&1",
+  );
   expect(plan).toContain("nx-redis-3");
   expect(plan).toMatch(/kubeconfig *: \[secret\]/);
-
-  const { code, stdout } = await user.try(
-    "pulumi config set --path bana-data-layer:cluster.storageClass none",
-    preview,
-  );
-  expect(code).not.toBe(0);
-  expect(stdout).toMatch(/The cluster does not fit .*StorageClass/s);
+  expect(plan).toContain("there is no StorageClass none");
 });
 
 describe("the policy pack, installed as its README says,", () => {

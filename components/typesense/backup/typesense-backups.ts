@@ -2,7 +2,6 @@ import * as pulumi from "@pulumi/pulumi";
 import { readFiles } from "../../kubernetes/config-files.ts";
 import { backupAnnotations } from "../../object-store/annotations.ts";
 import { backupJobs } from "../../object-store/backup-jobs.ts";
-import { storeLogin } from "../../object-store/login.ts";
 import type { Destination } from "../../object-store/transfer.ts";
 import { typesense } from "../endpoint.ts";
 import { backupName, backupPod, restoreName, restorePod, store, type BackupPodArgs } from "./pods.ts";
@@ -16,27 +15,21 @@ export interface TypesenseBackupsArgs extends Omit<BackupPodArgs, "login">, Dest
 export class TypesenseBackups extends pulumi.ComponentResource {
   constructor(name: string, args: TypesenseBackupsArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:TypesenseBackups", name, {}, opts);
-    const { settings, objectStore, dependsOn } = args;
-    const own = { parent: this };
-    const { namespace } = typesense;
-    const { secret, made } = storeLogin(namespace, args, own);
-    const pods = { ...args, login: secret };
     backupJobs(
       {
-        namespace,
-        objectStore,
+        ...args,
+        namespace: typesense.namespace,
         store,
-        settings: settings.backup,
-        dependsOn: [...dependsOn, ...made],
+        settings: args.settings.backup,
         scripts: readFiles(import.meta.dirname, ["request.sh", "snapshot.sh", "fetch.sh", "restore.sh"]),
-        backup: { name: backupName, pod: backupPod(pods) },
+        backup: { name: backupName, pod: (login) => backupPod({ ...args, login }) },
         restore: {
           name: restoreName,
-          pod: restorePod(pods),
-          annotations: { [backupAnnotations.nodes]: String(settings.replicas) },
+          pod: (login) => restorePod({ ...args, login }),
+          annotations: { [backupAnnotations.nodes]: String(args.settings.replicas) },
         },
       },
-      own,
+      { parent: this },
     );
     this.registerOutputs();
   }

@@ -1,5 +1,5 @@
 /** Requests to the API server of a kubeconfig's context. */
-import http from "node:http";
+import type http from "node:http";
 import https from "node:https";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -74,7 +74,8 @@ async function exchange(
   { method, content, timeoutMs = TIMEOUT_MS }: Request,
 ) {
   const signal = AbortSignal.timeout(timeoutMs);
-  const { request } = url.startsWith("https:") ? https : http;
+  // An import of node:http would also load Node's WebSocket client, in every preview.
+  const { request } = url.startsWith("https:") ? https : process.getBuiltinModule("node:http");
   const sent = request(url, { ...options, method, signal });
   const json = method && JSON.stringify(content);
   const type = method === "PATCH" ? "application/json-patch+json" : "application/json";

@@ -1,4 +1,4 @@
-import http from "node:http";
+import type http from "node:http";
 import https from "node:https";
 
 const TIMEOUT_MS = 30_000;
@@ -6,7 +6,7 @@ const TIMEOUT_MS = 30_000;
 const REDIRECTS = 5;
 
 function request(url: URL): Promise<http.IncomingMessage> {
-  const { get, Agent } = url.protocol === "https:" ? https : http;
+  const { get, Agent } = url.protocol === "https:" ? https : process.getBuiltinModule("node:http");
   // `fetch` ignores HTTPS_PROXY and NO_PROXY. Node's types do not have this option yet.
   const agent = new Agent({ proxyEnv: process.env } as http.AgentOptions);
   return new Promise((resolve, reject) => {

@@ -6,12 +6,16 @@ import { error, refused, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
 import { liveObject } from "./live.ts";
 
-interface StorageClass {
-  readonly metadata: { readonly name: string; readonly annotations?: Readonly<Record<string, string>> };
+export interface StorageClass {
+  readonly metadata: {
+    readonly name: string;
+    readonly annotations?: Readonly<Record<string, string>>;
+    readonly creationTimestamp?: string;
+  };
   readonly allowVolumeExpansion?: boolean;
 }
 
-interface Claim {
+export interface Claim {
   readonly metadata: { readonly name: string; readonly labels?: Readonly<Record<string, string>> };
   readonly spec: {
     readonly storageClassName?: string;
@@ -67,7 +71,7 @@ function changedClass(wanted: string, changed: readonly { readonly name: string;
   );
 }
 
-const isDefault = ({ metadata: { annotations } }: StorageClass) =>
+export const isDefault = ({ metadata: { annotations } }: StorageClass) =>
   annotations?.["storageclass.kubernetes.io/is-default-class"] === "true";
 
 async function missingClass(cluster: ClusterApi, wanted: string, isNew: boolean): Promise<readonly Finding[]> {

@@ -1,4 +1,5 @@
 import type * as z from "zod";
+import { valueAt } from "./explain.ts";
 import type { ObjectStoreSettings } from "./object-store.ts";
 import { postgresql as postgresqlSchema, type PostgresqlSettings } from "./postgresql.ts";
 
@@ -33,9 +34,6 @@ const onlyCloudNativePg: readonly Belongs[] = [
   { path: ["active"], reason: "only CloudNativePG recovers from backups" },
   { path: ["retired"], reason: "only CloudNativePG recovers from backups" },
 ];
-
-const valueAt = (settings: object, path: readonly string[]): unknown =>
-  path.reduce<unknown>((parent, key) => (parent as Readonly<Record<string, unknown>>)[key], settings);
 
 /** Settings that the chosen implementation ignores would mislead: refuses each that does not have its default. */
 export function implementationsFit({ postgresql, objectStore }: Sections, context: z.RefinementCtx): void {

@@ -30,18 +30,8 @@ export function pinned(dependency: string): string {
 
 /** Whether a version is at least the minimum; false if it cannot be parsed. */
 export function isAtLeast(version: string, minimum: string): boolean {
-  const [actual, required] = [numbers(version), numbers(minimum)];
-  if (actual === undefined || required === undefined) return false;
-  for (const [index, part] of required.entries()) {
-    const difference = (actual[index] ?? 0) - part;
-    if (difference !== 0) return difference > 0;
-  }
-  return true;
-}
-
-function numbers(version: string): number[] | undefined {
-  const match = /^v?(\d+)\.(\d+)\.(\d+)/.exec(version.trim());
-  return match?.slice(1).map(Number);
+  const numbers = /^v?(\d+\.\d+\.\d+)/.exec(version.trim())?.[1];
+  return numbers !== undefined && numbers.localeCompare(minimum, "en", { numeric: true }) >= 0;
 }
 
 /** Directory of the phases' logs, outside the state directories: `npm run down` must not remove its own log. */

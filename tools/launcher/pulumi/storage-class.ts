@@ -1,19 +1,6 @@
 import { openClusterApi, type ClusterApi } from "../../../components/cluster/api.ts";
 import { isOfDataLayer } from "../../../components/contract/names.ts";
-
-type Labels = Readonly<Record<string, string>>;
-
-interface StorageClass {
-  readonly metadata: { readonly name: string; readonly annotations?: Labels; readonly creationTimestamp?: string };
-}
-
-interface Claim {
-  readonly metadata: { readonly labels?: Labels };
-  readonly spec: { readonly storageClassName?: string };
-}
-
-const isDefault = ({ metadata: { annotations } }: StorageClass) =>
-  annotations?.["storageclass.kubernetes.io/is-default-class"] === "true";
+import { isDefault, type Claim, type StorageClass } from "../../../components/preflight/storage.ts";
 
 const age = ({ metadata }: StorageClass) => metadata.creationTimestamp ?? "";
 

@@ -1,5 +1,5 @@
 /** Pulumi's entry point. Pulumi calls the function, and what it returns are the stack's outputs. */
-import "./components/startup.ts";
+import "./components/workarounds/startup.ts";
 
 import { enableCompileCache } from "node:module";
 

@@ -26,8 +26,8 @@ import { PlanCheck } from "./preflight/plan-check.ts";
 import { Redis } from "./redis/redis.ts";
 import { Search } from "./search/search.ts";
 import { SharedConfig } from "./shared-config.ts";
-import { transformationsOf } from "./transformations.ts";
 import { Typesense } from "./typesense/typesense.ts";
+import { courseOfUpdate } from "./update/course.ts";
 
 /** The engines that have a layer. With Pulumi's Automation API, one process runs several programs. */
 const engines = new WeakSet<object>();
@@ -94,10 +94,10 @@ export class DataLayer extends pulumi.ComponentResource {
     const { provider, state } = ownership.connect(this, args);
     // If preflight fails, the ownership check never settles: chain both, so that dependents reject.
     const allowed = planCheck.passed.then(() => ownership.checked);
-    const transformations = transformationsOf(settings, api, args.observed ?? {});
+    const transformations = courseOfUpdate(settings, api, args.observed ?? {});
     const own = { parent: this, providers: [provider], transformations };
 
-    // What a component waits for holds for its children: see "The order" in docs/architecture.md.
+    // What a component waits for holds for its children: see "The course of an update" in docs/architecture.md.
     const names = namespacesOf(settings);
     const made = settings.cluster.givenNamespaces ? operatorNamespacesOf(settings) : names;
     const namespaces = new Namespaces("namespaces", { names: made, protect }, { ...own, dependsOn: allowed });

@@ -3,7 +3,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { openClusterApi, type ClusterApi } from "./cluster/api.ts";
 import { capture } from "./debezium/capture/pods.ts";
 import { applicationUser } from "./kafka/user.ts";
-import { observeObjects, type ObservedObjects } from "./kubernetes/repairs.ts";
+import { observeObjects, type ObservedObjects } from "./update/repairs.ts";
 import { withDiscovery } from "./monitoring/discovery.ts";
 import { usesCloudNativePg } from "./operators/installed.ts";
 import { readManifests, type Manifests } from "./operators/manifest.ts";

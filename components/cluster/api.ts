@@ -29,6 +29,15 @@ export interface LiveObject extends ObjectReference {
   readonly [field: string]: unknown;
 }
 
+/** A type of the client library as the API server sends it: times are text, and any field may be missing. */
+export type Sent<T> = T extends Date
+  ? string
+  : T extends readonly (infer Item)[]
+    ? readonly Sent<Item>[]
+    : string extends keyof T
+      ? Readonly<T>
+      : { readonly [Field in keyof T]?: Sent<T[Field]> };
+
 export interface List<Item> {
   readonly items: readonly Item[];
 }
@@ -166,10 +175,13 @@ export class ClusterApi {
     await this.#send(path, { method: "POST", content: object });
   }
 
-  /** Deletes an object, if it exists. Resolves before it is gone. */
+  /** Deletes an object if it exists, and not its successor with another UID. Resolves before it is gone. */
   async delete(object: ObjectReference, dependents: "Background" | "Orphan"): Promise<void> {
-    const content = { apiVersion: "v1", kind: "DeleteOptions", propagationPolicy: dependents };
-    await this.#send(await this.#pathOf(object), { method: "DELETE", content });
+    const preconditions = { uid: (object as LiveObject).metadata.uid };
+    const content = { apiVersion: "v1", kind: "DeleteOptions", propagationPolicy: dependents, preconditions };
+    await this.#send(await this.#pathOf(object), { method: "DELETE", content }).catch((error: unknown) => {
+      if (statusOf(error) !== 409) throw error;
+    });
   }
 
   #pathOf(object: ObjectReference) {

@@ -2,36 +2,12 @@
  * Containers that the kubelet cannot start: above all, images that cannot be pulled; and pods that cannot be created. Pulumi
  * reports them only when its time limit for the rollout is over.
  */
-import type { ClusterApi } from "./api.ts";
-import { readRefusedPods, type RefusedPods } from "./refused-pods.ts";
+import type { V1ContainerStatus, V1ObjectMeta, V1Pod } from "@kubernetes/client-node";
+import type { Sent } from "./api.ts";
+import type { RefusedPods } from "./refused-pods.ts";
 
-/** The fields of a pod that are used here. */
-export interface PodStatus {
-  readonly metadata: { readonly namespace: string; readonly name: string; readonly deletionTimestamp?: string };
-  readonly status?: {
-    readonly initContainerStatuses?: readonly ContainerStatus[];
-    readonly containerStatuses?: readonly ContainerStatus[];
-  };
-}
-
-interface ContainerStatus {
-  readonly name: string;
-  readonly image: string;
-  readonly ready?: boolean;
-  readonly restartCount?: number;
-  readonly state?: {
-    readonly waiting?: { readonly reason?: string; readonly message?: string };
-    readonly terminated?: Termination;
-  };
-  readonly lastState?: { readonly terminated?: Termination };
-}
-
-interface Termination {
-  readonly exitCode: number;
-  readonly reason?: string;
-  readonly finishedAt?: string;
-  /** The end of the container's log, because of `terminationMessagePolicy: FallbackToLogsOnError`. */
-  readonly message?: string;
+export interface PodStatus extends Sent<V1Pod> {
+  readonly metadata: Sent<V1ObjectMeta> & { readonly namespace: string; readonly name: string };
 }
 
 export interface ContainerProblem {
@@ -64,7 +40,7 @@ export function containerProblems(pods: readonly PodStatus[]): ContainerProblem[
     .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
     .flatMap((each) => {
       const { metadata } = each;
-      return containersOf(each).flatMap(({ name, image, state }) => {
+      return containersOf(each).flatMap(({ name = "", image = "", state }) => {
         const { reason = "", message = "" } = state?.waiting ?? {};
         if (!reasons.includes(reason) || PASSING.test(message)) return [];
         const pod = `${metadata.namespace}/${metadata.name}`;
@@ -76,7 +52,8 @@ export function containerProblems(pods: readonly PodStatus[]): ContainerProblem[
 /** The last line that each failed container of a pod has written: "init-primary exited with 1: ERROR: ...". */
 export const exitReasons = (pod: PodStatus): string[] => containersOf(pod).flatMap((each) => exitOf(each) ?? []);
 
-function exitOf({ name, state, lastState }: ContainerStatus): string | undefined {
+/** The message is the end of the log, because of `terminationMessagePolicy: FallbackToLogsOnError`. */
+function exitOf({ name = "", state, lastState }: Sent<V1ContainerStatus>): string | undefined {
   const { exitCode = 0, message = "" } = state?.terminated ?? lastState?.terminated ?? {};
   const line = message.trim().split("\n").at(-1) ?? "";
   return exitCode === 0 || line === "" ? undefined : `${name} exited with ${exitCode}: ${line}`;
@@ -88,11 +65,11 @@ export interface Crash {
   readonly exit: string;
 }
 
-/** The containers that end again and again, each with its last words. */
+/** The containers in CrashLoopBackOff, each with its last line of log. */
 export function crashes(pods: readonly PodStatus[]): Crash[] {
   return pods.flatMap((each) =>
     containersOf(each).flatMap((status) => {
-      const { name: container, restartCount = 0, state, lastState } = status;
+      const { name: container = "", restartCount = 0, state, lastState } = status;
       if (restartCount < RESTARTS || (state?.waiting?.reason !== "CrashLoopBackOff" && !state?.terminated?.exitCode))
         return [];
       const { exitCode = 0, reason = "" } = state.terminated ?? lastState?.terminated ?? {};
@@ -112,7 +89,7 @@ export const isImageProblem = (problem: PodProblem): problem is ContainerProblem
 /** "pod nx-broker/nx-redis-2 cannot start: image redis:8 (container redis): ErrImagePull: ... not found" */
 export function problemLine(problem: PodProblem): string {
   if ("controller" in problem) return `${problem.controller} cannot create its pods: ${problem.message}`;
-  if ("exit" in problem) return `pod ${problem.pod} ends again and again: ${problem.exit}`;
+  if ("exit" in problem) return `pod ${problem.pod} is in CrashLoopBackOff: ${problem.exit}`;
   const { pod, container, image, reason, message } = problem;
   const cause = [reason, message].filter((text) => text !== "").join(": ");
   return `pod ${pod} cannot start: image ${image} (container ${container}): ${cause}`;
@@ -121,51 +98,4 @@ export function problemLine(problem: PodProblem): string {
 /** The runtime's error without the marks of the protocol that carried it. */
 function withoutProtocol(message: string): string {
   return message.replaceAll(/rpc error: code = \w+ desc = /g, "").trim();
-}
-
-/** Problems that the kubelet and the controllers report while something else runs. */
-export interface ProblemWatch {
-  /** The problems at the moment. */
-  readonly current: readonly PodProblem[];
-  stop(): void;
-}
-
-/** What makes a problem another one than before: not the pod, of which there may be several. */
-function keyOf(problem: PodProblem): string {
-  if ("controller" in problem) return problemLine(problem);
-  return `${problem.container} ${"exit" in problem ? "" : problem.image} ${String(isImageProblem(problem))}`;
-}
-
-/**
- * Looks at the pods again and again, without keeping the process alive.
- * @param told called once for each image and container that cannot start, and each controller that cannot create pods
- */
-export function watchContainerProblems(
-  api: ClusterApi,
-  namespaces: readonly string[],
-  told: (problem: PodProblem) => void,
-  pollMs = 2000,
-): ProblemWatch {
-  const known = new Set<string>();
-  let current: readonly PodProblem[] = [];
-  const look = async () => {
-    const [pods, refused] = await Promise.all([
-      Promise.all(namespaces.map((namespace) => api.pods<PodStatus>(namespace))),
-      Promise.all(namespaces.map((namespace) => readRefusedPods(api, namespace))),
-    ]);
-    current = [...containerProblems(pods.flat()), ...crashes(pods.flat()), ...refused.flat()];
-    for (const problem of current) {
-      if (known.has(keyOf(problem))) continue;
-      known.add(keyOf(problem));
-      told(problem);
-    }
-  };
-  // A failed look is not an error of its own: Pulumi reports a cluster that does not answer.
-  const timer = setInterval(() => void look().catch(() => undefined), pollMs).unref();
-  return {
-    get current() {
-      return current;
-    },
-    stop: () => clearInterval(timer),
-  };
 }

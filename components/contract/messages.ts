@@ -4,11 +4,13 @@
  */
 import * as pulumi from "@pulumi/pulumi";
 import { printable } from "../settings/printable.ts";
+import { freezeMessage, resourceAt } from "../workarounds/sdk.ts";
 
 export const log = {
   info: (text: string): Promise<void> => pulumi.log.info(printable(text)),
-  /** Replaced by the next one, and not repeated when the update ends. */
-  status: (text: string): Promise<void> => pulumi.log.info(printable(text), undefined, undefined, true),
+  /** Shown in the row of a resource until the next one, and not repeated when the update ends. */
+  status: (urn: string, text: string): Promise<void> =>
+    pulumi.log.info(printable(text), resourceAt(urn), undefined, true),
   warn: (text: string): Promise<void> => pulumi.log.warn(printable(text)),
   error: (text: string): Promise<void> => pulumi.log.error(printable(text)),
 };
@@ -20,8 +22,6 @@ export class Refusal extends pulumi.RunError {
 
   constructor(message: string) {
     super(printable(message));
-    // Fixed: the SDK would add the name of every property whose resource waits for what is refused.
-    const { message: text } = this;
-    Object.defineProperty(this, "message", { get: () => text, set: () => undefined });
+    freezeMessage(this);
   }
 }

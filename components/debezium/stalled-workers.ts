@@ -1,6 +1,7 @@
-import type { V1Pod } from "@kubernetes/client-node";
 import * as pulumi from "@pulumi/pulumi";
 import { withLabels, type ClusterApi } from "../cluster/api.ts";
+import type { PodStatus } from "../cluster/container-problems.ts";
+import { writeTo } from "../update/writes.ts";
 import { debezium } from "./endpoint.ts";
 
 /**
@@ -9,9 +10,9 @@ import { debezium } from "./endpoint.ts";
  */
 export const restartStalledWorkers = (api: ClusterApi): pulumi.ResourceHook =>
   new pulumi.ResourceHook("restart-stalled-workers", async () => {
-    const { namespace, pods } = debezium;
-    for (const { metadata: { name = "" } = {}, status } of await api.pods<V1Pod>(namespace, withLabels(pods))) {
-      if (!status?.containerStatuses?.some(({ ready, state }) => state?.running && !ready)) continue;
-      await api.delete({ apiVersion: "v1", kind: "Pod", metadata: { name, namespace } }, "Background");
-    }
+    const pods = await api.pods<PodStatus>(debezium.namespace, withLabels(debezium.pods));
+    const stalled = pods.filter(({ status }) =>
+      status?.containerStatuses?.some(({ ready, state }) => state?.running && !ready),
+    );
+    await writeTo(api, "to restart a worker that is not ready").deletePods(stalled);
   });

@@ -1,7 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { openClusterApi, type ClusterApi, type ObjectReference } from "../cluster/api.ts";
-import { Gate } from "../contract/gate.ts";
+import { Gate } from "../workarounds/gate.ts";
+import { applyAlways } from "../workarounds/sdk.ts";
 import { keepValues } from "./adoption.ts";
 import { refusalOfDifferences } from "./hand-made/comparison/comparison.ts";
 import { refusalOfSelectors } from "./hand-made/labels.ts";
@@ -179,8 +180,3 @@ const hook = (name: string, refusal: () => Promise<string | undefined>): pulumi.
     },
     { onDryRun: true },
   );
-
-/** Calls the function also with unknown values, which the types of `apply` do not offer. */
-function applyAlways<T>(output: pulumi.Output<T>, call: (value: T) => void): void {
-  (output as { apply(call: (value: T) => void, runWithUnknowns: boolean): unknown }).apply(call, true);
-}

@@ -1,7 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi, LiveObject, ObjectReference } from "../cluster/api.ts";
-import { deleteAndWait } from "../cluster/deletion.ts";
-import { releaseFields } from "../kubernetes/former-managers.ts";
+import { releaseFields } from "../update/former-managers.ts";
+import { writeTo } from "../update/writes.ts";
+import { withoutDryRun } from "../workarounds/sdk.ts";
 import { stepFor } from "./takeover-plan.ts";
 
 /** Of these kinds, the API server refuses most changes, also in the dry run that a preview makes. */
@@ -16,35 +17,29 @@ export function replaceFormerObjects(api: ClusterApi): pulumi.ResourceTransforma
     const wanted = newInputs as ObjectReference;
     const live = await api.read(wanted);
     if (live === undefined) return;
-    await makeWay(api, live, wanted);
+    await deleteFormer(api, live, wanted);
     if ((await api.read(wanted)) !== undefined) await releaseFields(api, wanted);
   });
   return ({ type, props, opts }) => {
     if (!type.startsWith("kubernetes:")) return undefined;
     const hooks = { beforeCreate: [replace] };
     const isPreviewed = !pulumi.runtime.isDryRun() || !fixed.test(type);
-    return { props: isPreviewed ? props : withUnknown(props), opts: pulumi.mergeOptions(opts, { hooks }) };
+    return { props: isPreviewed ? props : withoutDryRun(props), opts: pulumi.mergeOptions(opts, { hooks }) };
   };
 }
 
-async function makeWay(api: ClusterApi, live: LiveObject, wanted: object): Promise<void> {
+async function deleteFormer(api: ClusterApi, live: LiveObject, wanted: object): Promise<void> {
   const { deletion } = stepFor(live, wanted);
   if (deletion === undefined) return;
-  await deleteAndWait(api, live, deletion);
+  const write = writeTo(api, "to replace it in the takeover");
+  await write.delete(live, deletion);
   // Keys of a Secret or ConfigMap that are not this program's.
   const { apiVersion, kind, metadata, data } = live;
   const { name, namespace = "", labels = {} } = metadata;
   if (data === undefined) return;
   const { type } = wanted as { type?: string };
   const copy = { apiVersion, kind, metadata: { name, namespace, labels }, data, ...(type !== undefined && { type }) };
-  await api.create(copy);
-}
-
-/** With an unknown value, the provider does not try the creation in a preview, which the present object would refuse. */
-function withUnknown(props: object): object {
-  const { metadata } = props as { metadata: { annotations?: object } };
-  const annotations = { ...metadata.annotations, "bana.data/takeover": pulumi.runtime.unknownValue };
-  return { ...props, metadata: { ...metadata, annotations } };
+  await write.create(copy);
 }
 
 /**

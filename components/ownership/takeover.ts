@@ -49,6 +49,7 @@ export const endTakeover = (api: ClusterApi, { slots }: HandMade): pulumi.Resour
     const unread = `select slot_name from pg_replication_slots where not active and slot_name in (${names})`;
     const drop = `select pg_drop_replication_slot(slot_name) from (${unread}) as unread`;
     const place = { namespace: "nx-persistent", pod: "nx-postgresql-primary-0", container: "postgresql" };
+    await log.info(`dropping the replication slots ${names} of former connectors, unless they are active`);
     await api.execute(place, {
       purpose: "drop the replication slots of former connectors",
       argv: [...psql, "--username=postgres", "--dbname=postgres", `--command=${drop}`],

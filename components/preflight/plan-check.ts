@@ -3,7 +3,7 @@ import type { Settings } from "../settings/index.ts";
 import { checkCapacity } from "../capacity/capacity-check.ts";
 import type { PlannedResource } from "../capacity/workload.ts";
 import type { ClusterApi } from "../cluster/api.ts";
-import { Gate } from "../contract/gate.ts";
+import { Gate } from "../workarounds/gate.ts";
 import { throwWithoutStack } from "./explained.ts";
 import { checkCluster } from "./preflight.ts";
 

@@ -38,7 +38,7 @@ test("plain Pulumi gives a Job up whose pod is refused, and runs it at the next 
   try {
     const { code, stdout } = await tryPulumi(["up", "--yes", "--skip-preview"]);
     expect(code).not.toBe(0);
-    expect(stdout).toMatch(/nx-postgresql-cdc-init is given up: it cannot create its pods: .*quota: no-pods/);
+    expect(stdout).toMatch(/nx-postgresql-cdc-init cannot complete: it cannot create its pods: .*quota: no-pods/);
   } finally {
     await kubectl(["delete", "quota", "no-pods", namespace]);
     await pulumi("up", "--yes", "--skip-preview");

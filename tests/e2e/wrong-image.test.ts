@@ -95,7 +95,9 @@ describe("PostgreSQL's servers change one after the other while a client writes"
   /** Updates both servers, and expects that the replica was back before the primary's new pod existed. */
   async function expectReplicaFirst(): Promise<void> {
     const old = await get<Pod>("pod", primary);
-    await pulumi("up", "--yes", "--skip-preview");
+    const printed = await pulumi("up", "--yes", "--skip-preview");
+    expect(printed).toMatch(/StatefulSet nx-postgresql-primary updating .*0 of 1 pods are (ready|updated)/);
+    expect(printed).not.toMatch(/selected nothing|\$\.status/);
     const [{ metadata }, { status }] = [await get<Pod>("pod", primary), await get<Pod>("pod", replica)];
     expect(metadata.uid).not.toBe(old.metadata.uid);
     const ready = status.conditions?.find(({ type }) => type === "Ready");

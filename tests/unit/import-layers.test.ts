@@ -6,10 +6,11 @@ const project = path.resolve(import.meta.dirname, "../..");
 
 /** The folders from the ground up. A file imports from its own folder and from lower layers, not from other folders of its layer. */
 const layers = [
-  ["components/settings"],
+  ["components/settings", "components/workarounds"],
   ["components/contract"],
   ["components/cluster"],
   ["components/kubernetes"],
+  ["components/update"],
   ["components/ownership", "components/passwords", "components/object-store", "components/operators"],
   [
     "components/postgresql",
@@ -23,7 +24,6 @@ const layers = [
   ["components/network", "components/capacity"],
   ["components/preflight"],
   ["components"],
-  ["components/startup.ts"],
   ["components/program.ts", "components/index.ts", "tools/pages", "tools/local", "tools/plugins"],
   ["index.ts", "tools/package", "tools/launcher"],
   ["tools/launcher/terminal"],

@@ -1,5 +1,5 @@
 /** Pulumi's entry point in an installed package: paths in the settings start at the folder where its command is called. */
-import "../../components/startup.ts";
+import "../../components/workarounds/startup.ts";
 import path from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { program } from "../../components/program.ts";

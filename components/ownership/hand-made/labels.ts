@@ -1,6 +1,7 @@
 /** Gives the running pods of hand-made servers the labels by which this program's Services and network policies know them. */
 import { ignoreMissing, type ClusterApi, type LiveObject, type PatchOperation } from "../../cluster/api.ts";
 import { isOfDataLayer } from "../../contract/names.ts";
+import { writeTo } from "../../update/writes.ts";
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -51,21 +52,24 @@ export async function refusalOfSelectors(
  * interrupted. Nothing restarts.
  */
 export async function labelPods(api: ClusterApi, successions: readonly Succession[]): Promise<void> {
+  const write = writeTo(api, "to give running pods the layer's labels");
+  const labelAll = (pods: readonly Owned[], labels: Labels) =>
+    Promise.all(pods.map((pod) => write.patch(pod, added("/metadata", labels)).catch(ignoreMissing)));
   await Promise.all(
     successions.map(async ({ former, labels }) => {
       if (isOfDataLayer(former.metadata.labels)) return;
       const template = added("/spec/template/metadata", labels);
       if (former.kind === "StatefulSet") {
         const pause = { op: "add", path: "/spec/updateStrategy", value: { type: "OnDelete" } } as const;
-        await api.patch(former, [pause, ...template]);
-        await labelAll(api, await ownedBy(api, former, "v1", "Pod"), labels);
+        await write.patch(former, [pause, ...template]);
+        await labelAll(await ownedBy(api, former, "v1", "Pod"), labels);
         return;
       }
-      await api.patch(former, [{ op: "add", path: "/spec/paused", value: true }]);
+      await write.patch(former, [{ op: "add", path: "/spec/paused", value: true }]);
       for (const set of await ownedBy(api, former, "apps/v1", "ReplicaSet")) {
         // The new Deployment adopts it by its labels, and replaces its pods step by step.
-        await api.patch(set, [...added("/metadata", labels), ...template]);
-        await labelAll(api, await ownedBy(api, set, "v1", "Pod"), labels);
+        await write.patch(set, [...added("/metadata", labels), ...template]);
+        await labelAll(await ownedBy(api, set, "v1", "Pod"), labels);
       }
     }),
   );
@@ -77,6 +81,3 @@ async function ownedBy(api: ClusterApi, owner: LiveObject, apiVersion: string, k
     .filter(({ metadata }) => metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid))
     .map((object) => ({ ...object, apiVersion, kind }));
 }
-
-const labelAll = (api: ClusterApi, pods: readonly Owned[], labels: Labels) =>
-  Promise.all(pods.map((pod) => api.patch(pod, added("/metadata", labels)).catch(ignoreMissing)));

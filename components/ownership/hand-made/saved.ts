@@ -1,6 +1,7 @@
 /** Keeps the objects of a layer as they were before the takeover, and what their servers knew, in a Secret beside them. */
 import { gunzipSync, gzipSync } from "node:zlib";
 import type { ClusterApi, LiveObject } from "../../cluster/api.ts";
+import { writeTo } from "../../update/writes.ts";
 import type { HandMade } from "./facts.ts";
 
 const secret = {
@@ -35,5 +36,5 @@ export async function save(api: ClusterApi, objects: readonly LiveObject[], fact
   const compressed = (content: object) => gzipSync(JSON.stringify(content)).toString("base64");
   const data = { "objects.json.gz": compressed(list), facts: compressed(facts) };
   const content = { ...secret, type: "Opaque", data };
-  await api.create(content);
+  await writeTo(api, "to save the objects before the takeover").create(content);
 }

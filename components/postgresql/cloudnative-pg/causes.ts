@@ -1,6 +1,7 @@
 /** Why a `Cluster` does not become ready: its phase names neither the pod that cannot start nor the error in a Job's log. */
-import type { V1ContainerStatus, V1Job, V1Pod } from "@kubernetes/client-node";
-import type { ClusterApi } from "../../cluster/api.ts";
+import type { V1ContainerStatus, V1Job } from "@kubernetes/client-node";
+import type { ClusterApi, Sent } from "../../cluster/api.ts";
+import type { PodStatus } from "../../cluster/container-problems.ts";
 import { namespace, partsOf } from "./names.ts";
 
 /** Failures in a row after which a Job that makes the first server is given up: the first one may have been an accident. */
@@ -19,28 +20,27 @@ export interface Causes {
 }
 
 /** @param cluster name of the `Cluster` */
-export function causesOf(api: ClusterApi, cluster: string): Causes {
+export function causesOf(api: ClusterApi, cluster: string, pods: readonly PodStatus[]): Causes {
   const jobs = () =>
     api.list<V1Job>({ apiVersion: "batch/v1", kind: "Job" }, namespace, `${partsOf(cluster)},cnpg.io/jobRole`);
-  const servers = () => api.pods<V1Pod>(namespace, partsOf(cluster));
 
   return {
     failedJob: async () => {
       const job = (await jobs()).find(isFailing)?.metadata?.name;
       if (job === undefined) return undefined;
-      const failed = (await api.pods<V1Pod>(namespace, `labelSelector=job-name%3D${job}`))
+      const failed = (await api.pods<PodStatus>(namespace, `labelSelector=job-name%3D${job}`))
         .filter(({ status }) => status?.phase === "Failed")
         .sort(byAge)
         .at(-1);
-      const [pod = "", container = ""] = [failed?.metadata?.name, failed?.spec?.containers[0]?.name];
+      const [pod = "", container = ""] = [failed?.metadata.name, failed?.spec?.containers?.[0]?.name];
       const log = failed && (await api.log({ namespace, pod, container }, tail));
       return `Job ${job} fails: ${errorIn(log ?? "") ?? "its log has no error"}`;
     },
-    isWorking: async () => (await jobs()).some(isCopying) || (await servers()).some(isStarting),
+    isWorking: async () => (await jobs()).some(isCopying) || pods.some(isStarting),
     stoppedPod: async () => {
-      const stopped = (await servers()).find((pod) => problemOf(pod) !== undefined);
+      const stopped = pods.find((pod) => problemOf(pod) !== undefined);
       if (stopped === undefined) return undefined;
-      const pod = stopped.metadata?.name ?? "";
+      const pod = stopped.metadata.name;
       const container = stopped.status?.containerStatuses?.find(hasCrashed)?.name;
       // The log of a container that has ended may be gone.
       const log = container && (await api.log({ namespace, pod, container }, `${tail}&previous=true`).catch(() => ""));
@@ -49,8 +49,7 @@ export function causesOf(api: ClusterApi, cluster: string): Causes {
   };
 }
 
-/** The API server sends texts where the library's types have dates. */
-const timeOf = (time: Date | string | undefined) => new Date(time ?? 0).getTime();
+const timeOf = (time: string | undefined) => new Date(time ?? 0).getTime();
 
 const isFailing = ({ status }: V1Job) => (status?.failed ?? 0) >= FAILURES && (status?.succeeded ?? 0) === 0;
 
@@ -60,27 +59,29 @@ const isCopying = (job: V1Job) => (job.status?.ready ?? 0) > 0 && !isFailing(job
  * Whether a server starts and has got further than the last time: one that fails each time does so at the same point. Its startup
  * probe gives it an hour.
  */
-const isStarting = ({ status }: V1Pod) =>
+const isStarting = ({ status }: PodStatus) =>
   (status?.containerStatuses ?? []).some(({ started, state, lastState }) => {
     const [since, last] = [state?.running?.startedAt, lastState?.terminated];
     const lastRun = timeOf(last?.finishedAt) - timeOf(last?.startedAt);
     return started === false && since !== undefined && Date.now() - timeOf(since) > lastRun;
   });
 
-const hasCrashed = ({ ready, lastState }: V1ContainerStatus) => !ready && lastState?.terminated !== undefined;
+const hasCrashed = ({ ready, lastState }: Sent<V1ContainerStatus>) => !ready && lastState?.terminated !== undefined;
 
-const byAge = (a: V1Pod, b: V1Pod) => timeOf(a.metadata?.creationTimestamp) - timeOf(b.metadata?.creationTimestamp);
+const byAge = (a: PodStatus, b: PodStatus) =>
+  timeOf(a.metadata.creationTimestamp) - timeOf(b.metadata.creationTimestamp);
 
 /** Why a pod does not run; undefined if it does, or has ended. */
-export function problemOf({ metadata, status }: V1Pod): string | undefined {
+export function problemOf({ metadata, status }: PodStatus): string | undefined {
   const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   const waiting = containers.map(({ state }) => state?.waiting).find((state) => state?.message !== undefined);
   const unscheduled = status?.conditions?.find((each) => each.type === "PodScheduled" && each.status === "False");
   const crashed = containers.find(hasCrashed);
   const end =
-    crashed && `container ${crashed.name} ended with exit code ${String(crashed.lastState?.terminated?.exitCode)}`;
+    crashed &&
+    `container ${crashed.name ?? ""} ended with exit code ${String(crashed.lastState?.terminated?.exitCode)}`;
   const message = waiting?.message ?? unscheduled?.message ?? end;
-  return message === undefined ? undefined : `pod ${metadata?.name ?? ""}: ${message}`;
+  return message === undefined ? undefined : `pod ${metadata.name}: ${message}`;
 }
 
 interface LogLine {

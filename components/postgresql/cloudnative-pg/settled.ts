@@ -1,74 +1,67 @@
 import * as pulumi from "@pulumi/pulumi";
 import { removeCommand, setCommand } from "../../settings/commands.ts";
 import type { ClusterApi } from "../../cluster/api.ts";
-import { until } from "../../cluster/until.ts";
 import { log, Refusal } from "../../contract/messages.ts";
 import { updateMarker } from "../../contract/update-marker.ts";
+import { pollPods } from "../../update/poll.ts";
+import { waitFor, type Limits, type Pending } from "../../update/wait.ts";
+import { writeTo } from "../../update/writes.ts";
 import { apiVersion } from "./api.ts";
 import { causesOf } from "./causes.ts";
 import { clusterName, namespace } from "./names.ts";
-import { Progress, stageOf } from "./progress.ts";
-import { hasNoData, pendingWork, phases, type ClusterState } from "./state.ts";
-import { replaceUnpulled } from "./unpulled.ts";
+import { hasNoData, pendingWork, phases, stageOf, type ClusterState } from "./state.ts";
+import { unpulledServers } from "./unpulled.ts";
 import { enlargeClaims } from "./volumes.ts";
 
 const MINUTE_MS = 60 * 1000;
 
-export interface Waiting {
-  /** Polls in a row that must find the cluster healthy. */
-  readonly calmPolls: number;
-  /** How long it may make no progress. */
-  readonly patienceMs: number;
-  /** How long it may stay in a state that the operator does not leave by itself. */
-  readonly hopelessMs: number;
-  readonly pollMs: number;
-}
+/** `calmPolls` in a row must find the cluster healthy. */
+type Waiting = Limits & { readonly calmPolls: number };
 
-const common = { hopelessMs: MINUTE_MS / 2, pollMs: 1000 };
+const common = { failureGraceMs: MINUTE_MS, pollMs: 1000 };
 /** After a change the operator takes a moment to notice it. */
-const changed: Waiting = { ...common, calmPolls: 8, patienceMs: 30 * MINUTE_MS };
+const changed: Waiting = { ...common, calmPolls: 8, progressDeadlineMs: 30 * MINUTE_MS };
 /** Without a change, it may have to finish what an interrupted update began. */
-const unchanged: Waiting = { ...common, calmPolls: 1, patienceMs: 5 * MINUTE_MS };
+const unchanged: Waiting = { ...common, calmPolls: 1, progressDeadlineMs: 5 * MINUTE_MS };
 
 /**
- * Waits until the operator has carried out what the `Cluster` declares, and enlarges the claims of full volumes.
+ * Waits until the operator has carried out what the `Cluster` declares, and repairs two states that the operator never leaves: full
+ * volumes, and a pod that cannot pull a former image.
  *
  * @throws Refusal with the cause and the way out, if it makes no progress for too long or cannot get any further
  */
-export async function untilSettled(api: ClusterApi, name: string, waiting: Waiting): Promise<void> {
-  const causes = causesOf(api, name);
-  const progress = new Progress(Date.now());
-  let [last, hasGrown, calm] = ["", false, 0];
-  let unpulledSince: number | undefined;
-  await until(async () => {
+export async function superviseCluster(api: ClusterApi, urn: string, name: string, waiting: Waiting): Promise<void> {
+  let [hasGrown, calm] = [false, 0];
+  const stuck = await waitFor<Pending & { explain?: () => Promise<Error> }>(urn, waiting, async () => {
     const cluster = await api.read<ClusterState>({ apiVersion, kind: "Cluster", metadata: { namespace, name } });
-    if (cluster === undefined) throw failed(name, "somebody has deleted it", "Make it again: `pulumi up --refresh`");
-    const pending = pendingWork(cluster);
-    calm = pending === undefined ? calm + 1 : 0;
-    if (pending === undefined) return calm < waiting.calmPolls ? "it may not have noticed a change" : undefined;
+    if (cluster === undefined) throw failed(name, "it was deleted", "Make it again: `pulumi up --refresh`");
+    const status = pendingWork(cluster);
+    calm = status === undefined ? calm + 1 : 0;
+    if (status === undefined) return calm < waiting.calmPolls ? {} : undefined;
 
+    const pods = await pollPods(api, namespace, { "cnpg.io/cluster": name }, waiting.pollMs);
+    const causes = causesOf(api, name, pods);
     const failure = hasNoData(cluster) ? await causes.failedJob() : undefined;
     if (failure !== undefined) throw failed(name, failure, wayOut(name, cluster));
     const { phase } = cluster.status ?? {};
-    const size = cluster.spec?.storage?.size ?? "";
-    if (phase === phases.full && (await enlargeClaims(api, name, size))) hasGrown = true;
-    const unpulled = await replaceUnpulled(api, name, cluster.spec?.imageName);
-    unpulledSince = unpulled === undefined ? undefined : (unpulledSince ?? Date.now());
-    if (unpulled !== undefined && Date.now() - (unpulledSince ?? 0) > 2 * waiting.hopelessMs) {
-      const fix = `Correct it: ${setCommand("images.cloudNativePgPostgresql", "IMAGE")}, then \`pulumi up\``;
-      throw failed(name, unpulled, `Change events wait for this server. ${fix}`);
-    }
-    if (pending !== last) void log.info(`waiting for PostgreSQL cluster ${name}: ${pending}`);
-    last = pending;
-    progress.note(Date.now(), stageOf(cluster), await causes.isWorking());
-    const isHopeless = phase === phases.unrecoverable || (phase === phases.full && !hasGrown);
-    if (progress.idle > waiting.patienceMs || (isHopeless && progress.inStage > waiting.hopelessMs)) {
+    if (phase === phases.full && (await enlargeClaims(api, name, cluster.spec?.storage?.size ?? ""))) hasGrown = true;
+    const { outdated, problem } = unpulledServers(pods, cluster.spec?.imageName);
+    await writeTo(api, "because it cannot pull a former image").deletePods(outdated);
+
+    const explain = async () => {
+      if (problem !== undefined) return failed(name, problem, correctImage());
       const cause = (await causes.stoppedPod()) ?? (await causes.failedJob());
-      throw failed(name, [pending, cause].filter(Boolean).join("; "), wayOut(name, cluster));
-    }
-    return pending;
-  }, waiting);
+      return failed(name, [status, cause].filter(Boolean).join("; "), wayOut(name, cluster));
+    };
+    const stage = (await causes.isWorking()) ? undefined : stageOf(cluster);
+    const obstacles = new Map(problem === undefined ? [] : [["image", problem]]);
+    if (stage && (phase === phases.unrecoverable || (phase === phases.full && !hasGrown))) obstacles.set(stage, status);
+    return { status, stage, obstacles, explain };
+  });
+  if (stuck?.explain) throw await stuck.explain();
 }
+
+const correctImage = () => `Correct it: ${setCommand("images.cloudNativePgPostgresql", "IMAGE")}, then \`pulumi up\``;
 
 const failed = (name: string, cause: string, fix: string) =>
   new Refusal(`PostgreSQL cluster ${name} is not ready: ${cause}\n${fix}`);
@@ -100,12 +93,12 @@ function wayOut(name: string, cluster: ClusterState): string {
  */
 export function settling(name: string, api: ClusterApi, live: ClusterState | undefined) {
   let hasWaited = false;
-  const afterChange = new pulumi.ResourceHook(`${name}-until-settled`, () => {
+  const afterChange = new pulumi.ResourceHook(`${name}-until-settled`, ({ urn }) => {
     hasWaited = true;
-    return untilSettled(api, name, changed);
+    return superviseCluster(api, urn, name, changed);
   });
-  const withoutChange = new pulumi.ResourceHook(`${name}-until-ready`, async () => {
-    if (!hasWaited) await untilSettled(api, name, unchanged);
+  const withoutChange = new pulumi.ResourceHook(`${name}-until-ready`, async ({ urn }) => {
+    if (!hasWaited) await superviseCluster(api, urn, name, unchanged);
   });
   return {
     hooks: { afterCreate: [afterChange], afterUpdate: [afterChange] },

@@ -44,6 +44,15 @@ export function pendingWork({ metadata, spec, status }: ClusterState): string | 
 }
 
 /**
+ * The operator's phase, the servers that it names, and how many are ready. The rest of a reason may differ each time, such as a
+ * port in a network error.
+ */
+export function stageOf({ status }: ClusterState): string {
+  const { phase = "", phaseReason = "", readyInstances = 0 } = status ?? {};
+  return [phase, readyInstances, ...(phaseReason.match(/\b[a-z][\w-]*-\d+\b/g) ?? [])].join(" ");
+}
+
+/**
  * Whether the cluster never had a database: its first server was being made, or that failed. Anything that is not sure, such
  * as a status that is missing after a restore of the object, counts as data. The condition `Initialized` does not tell.
  */

@@ -1,6 +1,7 @@
 import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { parseQuantity } from "../../settings/quantity.ts";
 import type { ClusterApi, ObjectReference } from "../../cluster/api.ts";
+import { writeTo } from "../../update/writes.ts";
 import { namespace, partsOf } from "./names.ts";
 
 /**
@@ -16,7 +17,9 @@ export async function enlargeClaims(api: ClusterApi, cluster: string, size: stri
     ({ spec }) => (parseQuantity(spec?.resources?.requests?.["storage"] ?? "") ?? 0) < (parseQuantity(size) ?? 0),
   );
   for (const { metadata } of smaller) {
-    await api.patch({ ...kind, metadata }, [{ op: "replace", path: "/spec/resources/requests/storage", value: size }]);
+    await writeTo(api, "to enlarge a full volume").patch({ ...kind, metadata }, [
+      { op: "replace", path: "/spec/resources/requests/storage", value: size },
+    ]);
   }
   return smaller.length > 0;
 }

@@ -213,7 +213,9 @@ Deployment cnpg-system/barman-cloud (not in staging):
   kind: Deployment
   metadata:
     annotations:
-      pulumi.com/waitFor: jsonpath={.spec.selector[?$.metadata.annotations['pulumi.com/waitFor']&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true')]}
+      pulumi.com/waitFor: |-
+        jsonpath=the end of the rollout
+        {[?@=='Deployment'&&search($.metadata.annotations['pulumi.com/waitFor'],'rollout')&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true'),'apiVersion']}=Deployment
     labels:
       app: barman-cloud
       app.kubernetes.io/managed-by: pulumi
@@ -313,7 +315,9 @@ Deployment cnpg-system/cnpg-controller-manager (not in staging):
   kind: Deployment
   metadata:
     annotations:
-      pulumi.com/waitFor: jsonpath={.spec.selector[?$.metadata.annotations['pulumi.com/waitFor']&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true')]}
+      pulumi.com/waitFor: |-
+        jsonpath=the end of the rollout
+        {[?@=='Deployment'&&search($.metadata.annotations['pulumi.com/waitFor'],'rollout')&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true'),'apiVersion']}=Deployment
     labels:
       app.kubernetes.io/managed-by: pulumi
       app.kubernetes.io/name: cloudnative-pg

@@ -107,7 +107,9 @@ Deployment nx-persistent/nx-pgbouncer:
   kind: Deployment
   metadata:
     annotations:
-      pulumi.com/waitFor: jsonpath={.spec.selector[?$.metadata.annotations['pulumi.com/waitFor']&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true')]}
+      pulumi.com/waitFor: |-
+        jsonpath=the end of the rollout
+        {[?@=='Deployment'&&search($.metadata.annotations['pulumi.com/waitFor'],'rollout')&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true'),'apiVersion']}=Deployment
     labels:
       app.kubernetes.io/managed-by: pulumi
       app.kubernetes.io/name: pgbouncer
@@ -530,7 +532,9 @@ StatefulSet nx-persistent/nx-postgresql-primary:
   kind: StatefulSet
   metadata:
     annotations:
-      pulumi.com/waitFor: jsonpath={.spec.selector[?$.metadata.annotations['pulumi.com/waitFor']&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true')]}
+      pulumi.com/waitFor: |-
+        jsonpath=the end of the rollout
+        {[?@=='StatefulSet'&&search($.metadata.annotations['pulumi.com/waitFor'],'rollout')&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true'),'apiVersion']}=StatefulSet
     labels:
       app.kubernetes.io/instance: nx-postgresql-primary
       app.kubernetes.io/managed-by: pulumi
@@ -862,7 +866,9 @@ StatefulSet nx-persistent/nx-postgresql-replica:
   kind: StatefulSet
   metadata:
     annotations:
-      pulumi.com/waitFor: jsonpath={.spec.selector[?$.metadata.annotations['pulumi.com/waitFor']&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true')]}
+      pulumi.com/waitFor: |-
+        jsonpath=the end of the rollout
+        {[?@=='StatefulSet'&&search($.metadata.annotations['pulumi.com/waitFor'],'rollout')&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true'),'apiVersion']}=StatefulSet
     labels:
       app.kubernetes.io/instance: nx-postgresql-replica
       app.kubernetes.io/managed-by: pulumi

@@ -73,8 +73,8 @@ test("a container that has ended three times is told with its last words, or wit
     );
   };
   expect(told(2, "Error")).toEqual([]);
-  expect(told(3, "Error")).toEqual(["pod shop/web-2 ends again and again: web exited with 137: FATAL: no such role"]);
-  expect(told(3, "OOMKilled")).toEqual(["pod shop/web-2 ends again and again: web exited with 137: OOMKilled"]);
+  expect(told(3, "Error")).toEqual(["pod shop/web-2 is in CrashLoopBackOff: web exited with 137: FATAL: no such role"]);
+  expect(told(3, "OOMKilled")).toEqual(["pod shop/web-2 is in CrashLoopBackOff: web exited with 137: OOMKilled"]);
 });
 
 describe("pods that cannot be created", () => {

@@ -1,6 +1,6 @@
 /** HTTP 403 does not mean that something is absent. */
 import { expect, jest, test } from "@jest/globals";
-import { observeObjects } from "../../../components/kubernetes/repairs.ts";
+import { observeObjects } from "../../../components/update/repairs.ts";
 import { withRunningStrimzi } from "../../../components/operators/running-version.ts";
 import { slotsOn } from "../../../components/postgresql/statefulset/role-switch.ts";
 import { withApiServer } from "../../../components/preflight/api-server.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
 import { describeRights, rightFor } from "../../../components/cluster/rights.ts";
-import { observeObjects } from "../../../components/kubernetes/repairs.ts";
+import { observeObjects } from "../../../components/update/repairs.ts";
 import { withRunningStrimzi } from "../../../components/operators/running-version.ts";
 import { liveClusters } from "../../../components/postgresql/cloudnative-pg/live-clusters.ts";
 import { withApiServer } from "../../../components/preflight/api-server.ts";

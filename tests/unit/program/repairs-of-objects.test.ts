@@ -2,9 +2,9 @@ import { beforeAll, describe, expect, jest, test } from "@jest/globals";
 import * as pulumi from "@pulumi/pulumi";
 import { log } from "../../../components/contract/messages.ts";
 import { commonLabels } from "../../../components/contract/names.ts";
-import type { Observed } from "../../../components/kubernetes/damage.ts";
-import { addedFields } from "../../../components/kubernetes/fields-of-others.ts";
-import { leaveToAutoscalers, repairs, type ObservedObjects } from "../../../components/kubernetes/repairs.ts";
+import type { Observed } from "../../../components/update/repair-reasons.ts";
+import { addedFields } from "../../../components/update/fields-of-others.ts";
+import { leaveToAutoscalers, repairs, type ObservedObjects } from "../../../components/update/repairs.ts";
 import { clusterWith } from "./cluster.ts";
 
 const metadata = { namespace: "nx-persistent", name: "one", labels: commonLabels };

@@ -1,5 +1,6 @@
-import { stamp } from "../../../components/kubernetes/repairs.ts";
-import { endOfWait, pendingRollout } from "../../../components/kubernetes/rollout.ts";
+import { stamp } from "../../../components/update/repairs.ts";
+import { pendingRollout } from "../../../components/update/rollout-status.ts";
+import { endOfRollout } from "../../../components/workarounds/rollout-condition.ts";
 
 const rolled = {
   metadata: { generation: 2 },
@@ -13,7 +14,7 @@ test("a rollout is complete when all pods are updated and ready", () => {
 
 test.each([
   [{ observedGeneration: 1 }, "the controller has not observed the change"],
-  [{ replicas: 2 }, "2 of 3 pods exist"],
+  [{ replicas: 4 }, "1 of 4 pods are pending termination"],
   [{ updatedReplicas: 1 }, "1 of 3 pods are updated"],
   [{ readyReplicas: 2 }, "2 of 3 pods are ready"],
 ])("a rollout with %j is pending", (status, pending) => {
@@ -23,7 +24,7 @@ test.each([
 test("the rollout of a Deployment is pending while its only old pod stops", () => {
   const stopping = { observedGeneration: 2 };
   expect(pendingRollout({ ...rolled, spec: { ...rolled.spec, replicas: 1 }, status: stopping })).toBe(
-    "0 of 1 pods exist",
+    "0 of 1 pods are ready",
   );
 });
 
@@ -32,19 +33,13 @@ test("a rollout with zero replicas is complete without pods", () => {
   expect(pendingRollout({ ...rolled, spec: { ...rolled.spec, replicas: 0 }, status })).toBeUndefined();
 });
 
-describe("the provider's wait does not end at the version of a StatefulSet", () => {
-  const ownAnnotation = "[?$.metadata.annotations['pulumi.com/waitFor']&&(";
-
-  test("from before an upgrade that only adds the wait", () => {
-    expect(endOfWait()).toContain(ownAnnotation);
-  });
-
-  test("from before a repair", () => {
-    const time = "2026-01-02T03:04:05.678Z";
-    expect(endOfWait({ [stamp]: time })).toContain(`[?$.metadata.annotations['${stamp}']=='${time}'&&(`);
-  });
+test("the provider's wait does not end at the version of a StatefulSet from before a repair", () => {
+  const time = "2026-01-02T03:04:05.678Z";
+  expect(endOfRollout("StatefulSet", { [stamp]: time })).toContain(
+    `&&$.metadata.annotations['${stamp}']=='${time}'&&(`,
+  );
 });
 
-test("text that somebody has put in place of a repair's time does not become part of the wait", () => {
-  expect(endOfWait({ [stamp]: "x'||$.kind=='y" })).toBe(endOfWait());
+test("other text in place of a repair's time does not become part of the wait", () => {
+  expect(endOfRollout("StatefulSet", { [stamp]: "x'||$.kind=='y" })).toBe(endOfRollout("StatefulSet"));
 });

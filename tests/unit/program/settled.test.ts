@@ -1,25 +1,11 @@
-import { afterAll, beforeAll, beforeEach, expect, test } from "@jest/globals";
-import { execFile } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { createServer, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { promisify } from "node:util";
-import { stringify } from "yaml";
+import { beforeEach, expect, jest, test } from "@jest/globals";
+import * as pulumi from "@pulumi/pulumi";
+import { untilGone } from "../../../components/postgresql/cloudnative-pg/former.ts";
+import { superviseCluster } from "../../../components/postgresql/cloudnative-pg/settled.ts";
+import { clusterAnswering } from "./cluster.ts";
 
-/** Runs the wait in a separate Node process: jest cannot load the client, an ES module. */
-const script = `
-  const [, folder, file, name, argument] = process.argv;
-  const { [name]: wait } = await import(folder + "/" + file);
-  const { openClusterApi } = await import(folder + "/../../cluster/api.ts");
-  await wait(openClusterApi({ context: "fake" }), "nx-postgresql-b", JSON.parse(argument)).catch((error) => {
-    process.stderr.write(error.message);
-  });
-`;
-const settled = ["settled.ts", "untilSettled", '{"calmPolls":2,"patienceMs":500,"hopelessMs":100,"pollMs":10}'];
-const gone = ["former.ts", "untilGone", "100"];
-const folderOfSources = path.resolve(import.meta.dirname, "../../../components/postgresql/cloudnative-pg");
+const logged = jest.spyOn(pulumi.log, "info").mockResolvedValue();
+const labels = { "cnpg.io/cluster": "nx-postgresql-b", "cnpg.io/podRole": "instance" };
 const unrecoverable = "Cluster is unrecoverable and needs manual intervention";
 
 interface Claim {
@@ -27,22 +13,23 @@ interface Claim {
   readonly spec: { readonly resources: { readonly requests: { storage: string } } };
 }
 
-let folder: string;
-let server: Server;
 /** What the API server has. */
 let status: object;
 /** What the operator does each time that somebody reads the cluster. */
 let operate: () => void;
 let jobs: object[];
-let pods: object[];
+let pods: { metadata: object; spec?: object; status: object }[];
 let claims: Claim[];
 let log: string;
+let polls = 0;
+const start = Date.now();
 
 const listOf = (items: readonly object[]) => ({ apiVersion: "v1", kind: "List", metadata: {}, items });
 
 function answerTo(resource: string): unknown {
   switch (resource) {
     case "clusters":
+      polls++;
       operate();
       // The operator goes on when its volumes are large enough.
       return claims.some(({ spec }) => spec.resources.requests.storage === "2Gi")
@@ -55,66 +42,38 @@ function answerTo(resource: string): unknown {
     case "jobs":
       return listOf(jobs);
     case "pods":
-      return listOf(pods);
+      return listOf(pods.map((pod) => ({ ...pod, metadata: { ...pod.metadata, labels } })));
     default:
       return listOf(claims);
   }
 }
 
-beforeAll(async () => {
-  folder = mkdtempSync(path.join(tmpdir(), "settled-"));
-  server = createServer((request, response) => {
+const api = () =>
+  clusterAnswering((path, request) => {
     const [, resource = "", name = "", part = ""] =
-      /\/namespaces\/nx-persistent\/([a-z]+)\/?([^/?]*)\/?([a-z]*)/.exec(request.url ?? "") ?? [];
-    let body = "";
-    request.on("data", (chunk: Buffer) => (body += chunk.toString()));
-    request.on("end", () => {
-      if (request.method === "DELETE") pods = [];
-      if (request.method === "PATCH") {
-        const claim = claims.find(({ metadata }) => metadata.name === name);
-        const [{ value }] = JSON.parse(body) as [{ value: string }];
-        if (claim !== undefined) claim.spec.resources.requests.storage = value;
-      }
-      const answer = part === "log" ? log : JSON.stringify(answerTo(resource));
-      response.writeHead(200, { "content-type": part === "log" ? "text/plain" : "application/json" }).end(answer);
-    });
+      /\/namespaces\/nx-persistent\/([a-z]+)\/?([^/?]*)\/?([a-z]*)/.exec(path) ?? [];
+    if (request?.method === "DELETE") pods = [];
+    if (request?.method === "PATCH") {
+      const claim = claims.find(({ metadata }) => metadata.name === name);
+      const [{ value }] = request.content as [{ value: string }];
+      if (claim !== undefined) claim.spec.resources.requests.storage = value;
+    }
+    return Promise.resolve({ status: 200, body: part === "log" ? log : JSON.stringify(answerTo(resource)) });
   });
-  await new Promise<void>((listening) => server.listen(0, "127.0.0.1", listening));
-  const address = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}`;
-  const kubeconfig = {
-    apiVersion: "v1",
-    kind: "Config",
-    clusters: [{ name: "fake", cluster: { server: address, "insecure-skip-tls-verify": true } }],
-    users: [{ name: "fake", user: {} }],
-    contexts: [{ name: "fake", context: { cluster: "fake", user: "fake" } }],
-  };
-  writeFileSync(path.join(folder, "config"), stringify(kubeconfig));
-});
-afterAll(async () => {
-  server.closeAllConnections();
-  await new Promise((closed) => server.close(closed));
-  rmSync(folder, { recursive: true });
-});
+
 beforeEach(() => {
   status = { phase: "Cluster in healthy state", readyInstances: 3, currentPrimary: "nx-postgresql-b-1" };
   [jobs, pods, claims, log, operate] = [[], [], [], "", () => undefined];
 });
 
 /** The error that the wait ends with; "" if it succeeds. */
-const problem = async (wait = settled): Promise<string> => (await printedBy(wait)).stderr;
-
-/** The error, and on standard output what is told meanwhile. */
-async function printedBy(wait: readonly string[]) {
-  const node = [
-    "--disable-warning=ExperimentalWarning",
-    "--input-type=module",
-    "--eval",
-    script,
-    folderOfSources,
-    ...wait,
-  ];
-  const env = { ...process.env, KUBECONFIG: path.join(folder, "config") };
-  return promisify(execFile)(process.execPath, node, { env, timeout: 120_000 });
+async function problem(progressDeadlineMs = 50): Promise<string> {
+  const waiting = { calmPolls: 2, progressDeadlineMs, failureGraceMs: 10, pollMs: 1 };
+  // Time passes only with the polls, however busy the machine is.
+  const clock = jest.spyOn(Date, "now").mockImplementation(() => start + polls);
+  return superviseCluster(api(), "", "nx-postgresql-b", waiting)
+    .then(() => "", String)
+    .finally(() => clock.mockRestore());
 }
 
 test("a healthy cluster is ready", async () => {
@@ -167,8 +126,7 @@ test.each(["registry/postgresql:17.2", "mirror/postgresql:17.2"])(
   "one that cannot pull the declared image as %s ends the wait, and stays",
   async (image) => {
     cannotPull("registry/postgresql:17.2", image);
-    const patient = [...settled.slice(0, 2), '{"calmPolls":2,"patienceMs":600000,"hopelessMs":100,"pollMs":10}'];
-    expect(await problem(patient)).toMatch(/cannot start: .*not found\n.*images.cloudNativePgPostgresql IMAGE/);
+    expect(await problem(Infinity)).toMatch(/cannot start: .*not found\n.*images.cloudNativePgPostgresql IMAGE/);
     expect(pods).toHaveLength(1);
   },
 );
@@ -206,7 +164,7 @@ test.each([
   work();
   let end: number | undefined;
   operate = () => {
-    end ??= Date.now() + 3000;
+    end ??= Date.now() + 200;
     const isReady = Date.now() > end;
     const phase = isReady ? "Cluster in healthy state" : "Waiting for the instances to become active";
     status = { phase, readyInstances: isReady ? 3 : 2, currentPrimary: "nx-postgresql-b-1" };
@@ -225,10 +183,10 @@ test("what the operator says cannot act on the terminal", async () => {
     phaseReason: "Đĩa hỏng\u001b[2K\u009b1A\r\u202e",
     currentPrimary: "nx-postgresql-b-1",
   };
-  const { stdout, stderr } = await printedBy(settled);
+  const error = await problem();
   const told = String.raw`${unrecoverable} (Đĩa hỏng\u001b[2K\u009b1A\u000d\u202e)`;
-  expect(stdout).toContain(told);
-  expect(stderr).toContain(told);
+  expect(logged.mock.lastCall?.[0]).toContain(told);
+  expect(error).toContain(told);
 });
 
 const claim = (name: string, storage: string): Claim => ({
@@ -249,7 +207,9 @@ test("volumes that are full at the declared size need a larger setting", async (
 });
 
 test("a new cluster is not made among the volumes of a former one of its name", async () => {
-  expect(await problem(gone)).toBe("");
+  await untilGone(api(), "nx-postgresql-b", -1);
   claims = [claim("nx-postgresql-b-1", "4Gi")];
-  expect(await problem(gone)).toContain("of a former PostgreSQL cluster nx-postgresql-b");
+  await expect(untilGone(api(), "nx-postgresql-b", -1)).rejects.toThrow(
+    "of a former PostgreSQL cluster nx-postgresql-b",
+  );
 });

@@ -1,13 +1,15 @@
 import { afterEach, beforeAll, describe, expect, jest, test } from "@jest/globals";
 import { log } from "../../../components/contract/messages.ts";
-import { endIfHopeless } from "../../../components/kubernetes/hopeless-jobs.ts";
-import { endOfWait, providerTimeout, untilRolledOut, watch } from "../../../components/kubernetes/rollout.ts";
+import { failIfBlocked } from "../../../components/update/jobs.ts";
+import { providerTimeout, superviseRollout } from "../../../components/update/rollout.ts";
 import { clusterWith, type TestObject } from "./cluster.ts";
 import { named } from "./preflight.ts";
 
 beforeAll(() => {
   for (const level of ["info", "status", "warn"] as const) jest.spyOn(log, level).mockResolvedValue();
 });
+
+const limits = { progressDeadlineMs: 60_000, failureGraceMs: 0, pollMs: 1 };
 
 const workload = (kind: string, status: object) =>
   named("apps/v1", kind, "shop/one", { spec: { template: {}, selector: { matchLabels: { app: "one" } } }, status });
@@ -30,8 +32,10 @@ const crashing = {
 async function outcome(object: TestObject, ...others: readonly TestObject[]) {
   const api = clusterWith([object, ...others]);
   const deleted = jest.spyOn(api, "delete").mockResolvedValue();
-  const error = await untilRolledOut(api, object, { timeoutMs: -1, hopelessMs: 0, pollMs: 1 }).then(() => "", String);
-  return { error, deleted: deleted.mock.calls.length };
+  const error = await superviseRollout(api, "", object, { ...limits, progressDeadlineMs: 0 })
+    .outcome()
+    .then(() => "", String);
+  return { error, deleted: new Set(deleted.mock.calls.map(([{ metadata }]) => metadata.name)).size };
 }
 const timeIsUp = /did not roll out: 0 of 1 pods are updated\. See/;
 
@@ -40,17 +44,17 @@ test("an update waits until its pods are ready, and ends if the workload is dele
   const object = workload("Deployment", {
     toJSON: () => ({ replicas: 1, updatedReplicas: 1, readyReplicas: ready.shift() }),
   });
-  const limits = { timeoutMs: 60_000, hopelessMs: 0, pollMs: 1 };
-  await untilRolledOut(clusterWith([object]), object, limits);
+  await superviseRollout(clusterWith([object]), "urn", object, limits).outcome();
   expect(ready).toEqual([]);
-  await expect(untilRolledOut(clusterWith([]), object, limits)).rejects.toThrow(
-    "shop/one did not roll out: somebody has deleted it",
+  expect(log.status).toHaveBeenLastCalledWith("urn", "0 of 1 pods are ready");
+  await expect(superviseRollout(clusterWith([]), "", object, limits).outcome()).rejects.toThrow(
+    "shop/one did not roll out: it was deleted",
   );
 });
 
 test.each([
   ["an image that cannot be pulled", waiting("ErrImagePull"), /pod shop\/one-0 cannot start: image server:none/],
-  ["a crash loop", crashing, /ends again and again: server exited with 1: FATAL: no such option/],
+  ["a crash loop", crashing, /is in CrashLoopBackOff: server exited with 1: FATAL: no such option/],
   ["a slow pull", waiting("ContainerCreating"), timeIsUp],
   ["a first crash", { ...crashing, restartCount: 1 }, timeIsUp],
 ])("the wait for a pod with %s", async (_, status, error) => {
@@ -65,30 +69,35 @@ test("pods of a former revision end no wait, and are deleted only if they cannot
   expect(await outcome(workload("Deployment", { replicas: 1 }), ...pods)).toEqual({ error, deleted: 0 });
 });
 
-test("a request that fails does not end the provider's wait; an obstacle does", async () => {
-  const plain = set();
-  const object = { ...plain, metadata: { ...plain.metadata, annotations: { "pulumi.com/waitFor": endOfWait() } } };
+test("a request that fails does not end the provider's wait; an obstacle does, with a label that goes again", async () => {
+  const object = set();
   const api = clusterWith([object, pod(updated, crashing)]);
   jest.spyOn(api, "pods").mockRejectedValueOnce(new Error("HTTP 503"));
-  const patch = jest.spyOn(api, "patch").mockResolvedValue();
-  const state: Parameters<typeof watch>[2] = { isOver: false };
-  await watch(api, object, state, { timeoutMs: 60_000, hopelessMs: 0, pollMs: 1 });
-  expect(state.failure?.message).toContain("FATAL: no such option");
-  expect(JSON.stringify(patch.mock.calls[0]?.[1])).toContain('"bana.data/given-up":"true"');
+  const labelled = new Promise((resolve) => {
+    jest.spyOn(api, "patch").mockImplementation((_, [operation]) => {
+      resolve(Object.assign(object.metadata, { labels: operation?.value }).labels);
+      return Promise.resolve();
+    });
+  });
+  const rollout = superviseRollout(api, "", object, limits);
+  expect(await labelled).toEqual({ "bana.data/given-up": "true" });
+  await expect(rollout.outcome()).rejects.toThrow("FATAL: no such option");
+  expect(object.metadata.labels).toEqual({});
 });
 
 test("a workload that a takeover deletes and makes again does not fail the update", async () => {
-  const plain = set({ updatedReplicas: 1, readyReplicas: 1 });
-  const object = { ...plain, metadata: { ...plain.metadata, annotations: { "pulumi.com/waitFor": endOfWait() } } };
+  const object = set({ updatedReplicas: 1, readyReplicas: 1 });
   const api = clusterWith([object]);
-  const state: Parameters<typeof watch>[2] = { isOver: false };
-  const answers = [object, undefined, object, object];
-  jest.spyOn(api, "read").mockImplementation(() => {
-    state.isOver = answers.length <= 1;
-    return Promise.resolve(answers.shift());
+  const answers = [object, undefined];
+  const madeAgain = new Promise((resolve) => {
+    jest.spyOn(api, "read").mockImplementation(() => {
+      if (answers.length === 0) resolve(undefined);
+      return Promise.resolve(answers.length === 0 ? object : answers.shift());
+    });
   });
-  await watch(api, object, state, { timeoutMs: 60_000, hopelessMs: 0, pollMs: 1 });
-  expect([state.failure, answers]).toEqual([undefined, []]);
+  const rollout = superviseRollout(api, "", object, limits);
+  await madeAgain;
+  await expect(rollout.outcome()).resolves.toBeUndefined();
 });
 
 test("pods that the cluster refuses end the wait", async () => {
@@ -107,7 +116,7 @@ test.each([
   const job = { ...workload("Job", { toJSON: () => ({ conditions: conditions() }) }), apiVersion: "batch/v1" };
   const api = clusterWith([job, pod({}, status)]);
   const patch = jest.spyOn(api, "patch").mockResolvedValue();
-  await endIfHopeless(api, job, { hopelessMs: 0, pollMs: 1 });
+  await failIfBlocked(api, "", job, limits);
   expect(patch).toHaveBeenCalledTimes(patches);
 });
 
@@ -124,10 +133,13 @@ describe("a rollout of nine pods that may each load for an hour", () => {
     const status = { toJSON: () => ({ replicas: 9, ...statusAt((minutes += 5)) }) };
     const object = named("apps/v1", "StatefulSet", "shop/one", { spec, status });
     const api = clusterWith([object, { ...pod(updated, {}), status: { phase } }]);
-    return untilRolledOut(api, object, { timeoutMs: 20 * 60_000, hopelessMs: 0, pollMs: 0 }).then(
-      () => `complete after ${minutes}`,
-      () => `failed after ${minutes}`,
-    );
+    // The last read is for the label.
+    return superviseRollout(api, "", object, { ...limits, progressDeadlineMs: 20 * 60_000 })
+      .outcome()
+      .then(
+        () => `complete after ${minutes - 5}`,
+        () => `failed after ${minutes - 5}`,
+      );
   }
 
   test("goes on as long as it makes progress, within the provider's limit", async () => {
@@ -138,6 +150,6 @@ describe("a rollout of nine pods that may each load for an hour", () => {
 
   test("fails after 20 minutes with a pending pod, and after that hour with a flapping one", async () => {
     expect(await end("Pending", () => ({}))).toBe("failed after 25");
-    expect(await end("Running", (minutes) => ({ readyReplicas: 7 + (minutes % 2) }))).toBe("failed after 65");
+    expect(await end("Running", (minutes) => ({ readyReplicas: 7 + (minutes % 2) }))).toBe("failed after 70");
   });
 });

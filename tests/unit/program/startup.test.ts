@@ -11,7 +11,7 @@ const project = path.resolve(import.meta.dirname, "../../..");
  */
 const program = `
   require("source-map-support/register");
-  import("./components/startup.ts")
+  import("./components/workarounds/startup.ts")
     .then(() => Promise.all([import("@pulumi/pulumi"), import("./components/kubernetes/config-files.ts")]))
     .then(([{ log }, { fill }]) => {
       require("@pulumi/pulumi/runtime/settings").excessiveDebugOutput = true;

@@ -17,7 +17,7 @@ const settings: readonly (readonly [RegExp, string])[] = [
 /** A line for each container whose last run ended so, also if it runs again. */
 export function killedForMemory({ metadata, status }: PodStatus): string[] {
   const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
-  return containers.flatMap(({ name, state, lastState }) => {
+  return containers.flatMap(({ name = "", state, lastState }) => {
     const { reason, finishedAt = "" } = state?.terminated ?? lastState?.terminated ?? {};
     if (reason !== "OOMKilled") return [];
     const setting = settings.find(([container]) => container.test(`${metadata.name}/${name}`))?.[1];

@@ -13,16 +13,11 @@ export interface StateResource {
   readonly outputs?: Readonly<Record<string, unknown>>;
 }
 
-export interface PendingOperation {
-  readonly type: string;
-  readonly resource: StateResource;
-}
-
 /** The output of `pulumi stack export`. */
 export interface ExportedState {
   readonly version: number;
   readonly deployment: {
     readonly resources?: readonly StateResource[];
-    readonly pending_operations?: readonly PendingOperation[];
+    readonly pending_operations?: readonly object[];
   };
 }

@@ -20,6 +20,10 @@ export const progress = {
     return `${type.split(":").at(-1) ?? type} ${name} ${state.trim()}`;
   },
 
+  /** The program's warning of a pod that does not start; undefined for other lines. */
+  podProblem: (line: string): string | undefined =>
+    /warning: (\S+ \S+ (?:cannot start|is in CrashLoopBackOff|cannot create its pods): .*\S)/.exec(line)?.[1],
+
   /** Whether a preview contains no changes of resources or stack outputs, and nothing that an update would wait for. */
   isUnchanged(preview: string): boolean {
     if (preview.includes(updateMarker)) return false;

@@ -2,12 +2,6 @@
 import { rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { openClusterApi, type ClusterApi } from "../../../components/cluster/api.ts";
-import {
-  isImageProblem,
-  problemLine,
-  watchContainerProblems,
-  type PodProblem,
-} from "../../../components/cluster/container-problems.ts";
 import { until } from "../../../components/cluster/until.ts";
 import {
   certManagerNamespace,
@@ -25,7 +19,6 @@ import { projectDirectory } from "../versions.ts";
 import { pulumiEnvironment, type Environment } from "./environment.ts";
 import { handOverFields, lostWithUpdate } from "./former-layer.ts";
 import { imageSetting } from "./image-setting.ts";
-import { pendingOperations, unrecordedResources, withoutPendingOperations } from "./interrupted-creates.ts";
 import { liveLocks } from "./locks.ts";
 import { diagnostics, progress } from "./output.ts";
 import { mandatoryPolicies } from "./policy-pack.ts";
@@ -79,7 +72,7 @@ export async function up(environment: Environment): Promise<Update> {
   const drift = await comparing;
   if (drift.length === 0 && progress.isUnchanged(previewed)) return { changes: progress.summary(previewed), state };
   if (drift.length > 0) environment.report.warn(["Repairing what differs from the stack:", ...asList(drift)]);
-  const changes = progress.summary(await update(environment, api, drift.length > 0));
+  const changes = progress.summary(await update(environment, drift.length > 0));
   const updated = await exportedState(environment);
   const left = drift.length > 0 ? await findDrift(api, stackState(environment, updated)) : [];
   if (left.length === 0) return { changes, state: updated };
@@ -113,22 +106,17 @@ async function compare(environment: Environment, api: ClusterApi, state: Exporte
 }
 
 /** Runs `pulumi up`. A repair reads the live objects first. */
-async function update(environment: Environment, api: ClusterApi, isRepair: boolean): Promise<string> {
+async function update(environment: Environment, isRepair: boolean): Promise<string> {
   const args = ["up", "--yes", "--skip-preview", ...(isRepair ? ["--refresh"] : []), ...mandatoryPolicies];
-  const watch = watchContainerProblems(api, watchedNamespaces, (problem) => void warn(environment, problem));
-  try {
-    const problems = () => watch.current.map(problemLine);
-    return await environment.report.phase("Running pulumi up", (log) => succeed(environment, log, args, problems));
-  } finally {
-    watch.stop();
-  }
+  return environment.report.phase("Running pulumi up", (log) => succeed(environment, log, args));
 }
 
 /** Prints a problem of a pod, and how to fix it. */
-async function warn({ target, configFile, report }: Environment, problem: PodProblem): Promise<void> {
-  const lines = [`WARNING: ${problemLine(problem)}`];
+async function warn({ target, configFile, report }: Environment, problem: string): Promise<void> {
+  const lines = [`WARNING: ${problem}`];
   const key = `${project}:images`;
-  const setting = isImageProblem(problem) ? await imageSetting(configFile, key, problem.image) : undefined;
+  const image = /cannot start: image (\S+) \(container \S+\): \w*Image/.exec(problem)?.[1];
+  const setting = image === undefined ? undefined : await imageSetting(configFile, key, image);
   if (setting !== undefined) {
     const command = pulumiHint(target, "config", "set", "--path", `${key}.${setting.name}`, setting.other);
     lines.push(`    It is the setting images.${setting.name}. To change it: ${command}`);
@@ -137,28 +125,15 @@ async function warn({ target, configFile, report }: Environment, problem: PodPro
   report.warn(lines);
 }
 
-/**
- * Runs one Pulumi command and resolves with its standard output.
- * @param problems what holds it up at the moment
- */
-async function succeed(
-  environment: Environment,
-  log: PhaseLog,
-  args: readonly string[],
-  problems: () => readonly string[] = () => [],
-): Promise<string> {
-  const { stdout, stderr, code } = await runInterruptibly(environment, log, args, problems);
+/** Runs one Pulumi command and resolves with its standard output. */
+async function succeed(environment: Environment, log: PhaseLog, args: readonly string[]): Promise<string> {
+  const { stdout, stderr, code } = await runInterruptibly(environment, log, args);
   if (code === 0) return stdout;
-  const causes = [diagnostics(`${stdout}\n${stderr}`), ...problems()];
-  throw new Error(`pulumi ${args[0] ?? ""} failed:\n${causes.join("\n")}\n(log: ${log.path})`);
+  throw new Error(`pulumi ${args[0] ?? ""} failed:\n${diagnostics(`${stdout}\n${stderr}`)}\n(log: ${log.path})`);
 }
 
-async function runInterruptibly(
-  environment: Environment,
-  log: PhaseLog,
-  args: readonly string[],
-  problems: () => readonly string[],
-): Promise<Result> {
+async function runInterruptibly(environment: Environment, log: PhaseLog, args: readonly string[]): Promise<Result> {
+  const warned = new Set<string | undefined>();
   let child: Parameters<NonNullable<Invocation["onStart"]>>[0] | undefined;
   const interrupt = () => {
     log.note("interrupted: waiting for Pulumi to finish its current step (press Ctrl-C again to abort it)");
@@ -170,8 +145,9 @@ async function runInterruptibly(
       ownProcessGroup: true,
       onStart: (started) => (child = started),
       onLine: (line) => {
-        // Pulumi also counts the pods of the previous version, which are not progress of a container that cannot start.
-        const step = problems()[0] ?? progress.step(line);
+        const [step, problem] = [progress.step(line), progress.podProblem(line)];
+        if (problem !== undefined && !warned.has(problem)) void warn(environment, problem);
+        warned.add(problem);
         if (step !== undefined) log.note(step);
       },
     }),
@@ -197,9 +173,9 @@ async function recover(environment: Environment): Promise<ExportedState> {
     });
   }
   const state = await exportedState(environment);
-  if (pendingOperations(state).length === 0) return state;
+  if (!state.deployment.pending_operations?.length) return state;
   await environment.report.phase("Recovering from an interrupted update", (log) =>
-    resolvePendingOperations(environment, state, log),
+    clearPendingOperations(environment, state, log),
   );
   return exportedState(environment);
 }
@@ -214,17 +190,13 @@ export function stackState(environment: Environment, state: ExportedState): Stac
   return { state, withSecrets: () => exportedState(environment, "--show-secrets") };
 }
 
-/** Adopts the objects that the interrupted update created, and removes all pending operations from the state. */
-async function resolvePendingOperations(environment: Environment, state: ExportedState, log: PhaseLog): Promise<void> {
-  const api = openClusterApi(environment.cluster);
-  const adopted = await unrecordedResources(state, (object) => api.read(object));
+/** The update repeats them, and takes over the objects of interrupted creates. Pulumi would warn of them for ever. */
+async function clearPendingOperations(environment: Environment, state: ExportedState, log: PhaseLog): Promise<void> {
+  const cleared = { ...state, deployment: { ...state.deployment, pending_operations: [] } };
   const file = path.join(environment.stateDir, "pulumi", "recovered.json");
-  await writeFile(file, JSON.stringify(withoutPendingOperations(state, adopted)), { mode: 0o600 });
+  await writeFile(file, JSON.stringify(cleared), { mode: 0o600 });
   await pulumiOutput(environment, ["stack", "import", "--file", file], log);
   await rm(file);
-  if (adopted.length === 0) return;
-  const targets = adopted.flatMap(({ urn }) => ["--target", urn]);
-  await pulumiOutput(environment, ["refresh", "--yes", "--skip-preview", ...targets], log);
 }
 
 async function pulumiOutput(environment: Environment, args: readonly string[], log?: PhaseLog): Promise<string> {

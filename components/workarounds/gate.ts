@@ -11,7 +11,9 @@ export class Gate {
   /** Ends the program with an error. */
   refuse!: (reason: Error) => void;
 
+  /** @throws Error if a refusal would not be safe with this SDK */
   constructor() {
+    requireKnownShutdown();
     this.passed = new Promise((resolve, reject) => {
       this.open = () => {
         resolve([]);
@@ -22,6 +24,20 @@ export class Gate {
       };
     });
   }
+}
+
+/** Whether {@link keepUnregistered} fits cannot be tried: if it does not, the try deletes the stack. */
+function requireKnownShutdown(): void {
+  const monitor = pulumi.runtime.getMonitor();
+  // Without an engine, as in unit tests, nothing is deleted.
+  if (monitor === undefined || "mocks" in monitor) return;
+  const source = String((pulumi.runtime as Record<string, unknown>)["signalAndWaitForShutdown"]);
+  if ("signalAndWaitForShutdown" in monitor && /getMonitor\(.*\.signalAndWaitForShutdown\(.*UNAVAILABLE/s.test(source))
+    return;
+  throw new Error(
+    "This version of @pulumi/pulumi ends a program in a way that bana-data-layer does not know, so a refused update could delete " +
+      "the stack's resources. Nothing was changed. Upgrade bana-data-layer, or run `npm install @pulumi/pulumi@3.259.0`.",
+  );
 }
 
 /** gRPC's status UNAVAILABLE. The SDK then ends as after an engine that has stopped, and reports the program's errors. */

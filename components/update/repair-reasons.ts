@@ -1,25 +1,14 @@
 /** Signs that an object is not as Pulumi's state says, although a comparison of the declared fields may find nothing. */
-import type { LiveObject } from "../cluster/api.ts";
+import type { V2HorizontalPodAutoscalerSpec } from "@kubernetes/client-node";
+import type { Sent } from "../cluster/api.ts";
+import type { Workload } from "./obstacles.ts";
 
-/** The fields that tell it, of objects of several kinds. */
-export interface Observed {
-  readonly metadata?: Partial<LiveObject["metadata"]>;
-  readonly spec?: {
-    readonly imageName?: string;
-    readonly instances?: number;
-    readonly replicas?: number;
-    readonly scaleTargetRef?: { readonly kind: string; readonly name: string };
-  };
-  readonly status?: {
-    readonly observedGeneration?: number;
-    readonly currentRevision?: string;
-    readonly updateRevision?: string;
-    readonly succeeded?: number;
-    readonly readyInstances?: number;
-    readonly readyReplicas?: number;
-    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly reason?: string }[];
-  };
-}
+/** A workload, an autoscaler or CloudNativePG's `Cluster`. Of other kinds only the metadata is read. */
+export type Observed = Workload &
+  Sent<{
+    spec: V2HorizontalPodAutoscalerSpec & { imageName: string; instances: number };
+    status: { readyInstances: number };
+  }>;
 
 const unfinished = "has not finished its last rollout";
 
@@ -60,7 +49,7 @@ export function reasonToRepair(kind: string, live: Observed, declared: Observed)
 function changeByOthers({ metadata }: Observed, fields: readonly string[]): string | undefined {
   for (const field of fields) {
     const managers = (metadata?.managedFields ?? [])
-      .filter(({ fieldsV1 }) => `f:${field}` in (fieldsV1?.["f:spec"] ?? {}))
+      .filter(({ fieldsV1 }) => `f:${field}` in ((fieldsV1 as Record<string, object> | undefined)?.["f:spec"] ?? {}))
       .map(({ manager = "" }) => manager);
     const isOurs = managers.length === 0 || managers.some((manager) => manager.startsWith("pulumi"));
     if (!isOurs) return `has spec.${field} from ${managers.join(" and ")}`;

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi, ObjectReference } from "../cluster/api.ts";
+import { writeTo } from "./writes.ts";
 
 type Tree = { readonly [key: string]: Tree | undefined };
 
@@ -59,5 +60,7 @@ export const keepFieldsOfOthers = (api: ClusterApi): pulumi.ResourceHook =>
       fieldsType: "FieldsV1",
       fieldsV1: fieldsV1 ?? {},
     };
-    await api.patch(object, [{ op: "add", path: "/metadata/managedFields/-", value }]);
+    await writeTo(api, "to keep what kubectl has added").patch(object, [
+      { op: "add", path: "/metadata/managedFields/-", value },
+    ]);
   });

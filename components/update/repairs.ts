@@ -4,10 +4,10 @@
  */
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi, List, LiveObject, ObjectReference } from "../cluster/api.ts";
-import { deleteAndWait } from "../cluster/deletion.ts";
 import { log } from "../contract/messages.ts";
 import { isOfDataLayer } from "../contract/names.ts";
-import { reasonToRepair, type Observed } from "./damage.ts";
+import { reasonToRepair, type Observed } from "./repair-reasons.ts";
+import { writeTo } from "./writes.ts";
 
 /** When the object was last applied again. The program repeats the cluster's value, or the next update would remove it. */
 export const stamp = "bana.data/repaired";
@@ -44,18 +44,16 @@ async function inferAutoscalers(api: ClusterApi): Promise<readonly Observed[]> {
   );
 }
 
-type Declared = Observed & { readonly kind?: string };
-
 /** Makes the update apply again what is not as the state says. */
 export function repairs(observed: ObservedObjects, api: ClusterApi): pulumi.ResourceTransformation {
   const now = new Date().toISOString();
   // The state does not know a Job whose creation was interrupted, and the API server refuses another template for it.
   const deleteFormer = new pulumi.ResourceHook("delete-unfinished-job", async ({ newInputs }) => {
     const job = await api.read(newInputs as ObjectReference);
-    if (job !== undefined) await deleteAndWait(api, job, "Background");
+    if (job !== undefined) await writeTo(api, "to run it again").delete(job, "Background");
   });
   return ({ props, opts }) => {
-    const declared = props as Declared;
+    const declared = props as Observed;
     const { kind = "", metadata: { name, namespace, labels, annotations } = {} } = declared;
     const objects = observed[kind];
     if (objects === undefined || !isOfDataLayer(labels)) return undefined;
@@ -78,7 +76,7 @@ export function repairs(observed: ObservedObjects, api: ClusterApi): pulumi.Reso
 export const leaveToAutoscalers =
   ({ HorizontalPodAutoscaler: autoscalers = [] }: ObservedObjects): pulumi.ResourceTransformation =>
   ({ props, opts }) => {
-    const { kind, metadata: own } = props as Declared;
+    const { kind, metadata: own } = props as Observed;
     const isScaled = autoscalers.some(({ metadata, spec: { scaleTargetRef: target } = {} }) => {
       return target?.kind === "Deployment" && target.name === own?.name && metadata?.namespace === own?.namespace;
     });

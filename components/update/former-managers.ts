@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi, ObjectReference } from "../cluster/api.ts";
 import { isOfDataLayer } from "../contract/names.ts";
+import { writeTo } from "./writes.ts";
 
 /**
  * Leaves the fields of an object without a manager; their values stay. The API server would let this state neither change nor
@@ -15,7 +16,9 @@ export async function releaseFields(api: ClusterApi, object: ObjectReference): P
     fieldsType: "FieldsV1",
     fieldsV1: { "f:metadata": { "f:annotations": { "f:bana.data/released": {} } } },
   };
-  await api.patch(object, [{ op: "add", path: "/metadata/managedFields", value: [placeholder] }]);
+  await writeTo(api, "to remove its former field managers").patch(object, [
+    { op: "add", path: "/metadata/managedFields", value: [placeholder] },
+  ]);
 }
 
 /**

@@ -1,0 +1,46 @@
+/** How far the rollout of a Deployment or StatefulSet is. Only reads. */
+import type { ClusterApi } from "../cluster/api.ts";
+import type { PodStatus } from "../cluster/container-problems.ts";
+import { podsOf, readObstacles, stuckOnFormerImage, type Workload } from "./obstacles.ts";
+import type { Pending } from "./wait.ts";
+
+export interface Rollout extends Pending {
+  /** The controller replaces these one at a time, but a store's first new pod may need the others to become ready. */
+  readonly outdated?: readonly PodStatus[];
+}
+
+const unobserved = "the controller has not observed the change";
+
+/** Undefined if the rollout is complete. */
+export async function readRollout(api: ClusterApi, live: Workload, pollMs: number): Promise<Rollout | undefined> {
+  const status = pendingRollout(live);
+  if (status === undefined) return undefined;
+  if (status === unobserved) return { status, stage: status };
+  const pods = await podsOf(api, live, pollMs);
+  const { observedGeneration, replicas, updatedReplicas, readyReplicas } = live.status ?? {};
+  const mayLoadData = pods.length > 0 && pods.every((pod) => pod.status?.phase === "Running");
+  return {
+    status,
+    stage: [observedGeneration, replicas, updatedReplicas, readyReplicas].join(),
+    needsMs: mayLoadData ? startupMs(live) : 0,
+    obstacles: await readObstacles(api, live, pods),
+    outdated: stuckOnFormerImage(live, pods),
+  };
+}
+
+/** Why the rollout is not complete; undefined if all pods match the spec and are ready. */
+export function pendingRollout({ metadata, spec, status }: Workload): string | undefined {
+  const wanted = spec?.replicas ?? 1;
+  const { observedGeneration = 0, replicas = 0, updatedReplicas = 0, readyReplicas = 0 } = status ?? {};
+  if (observedGeneration < (metadata?.generation ?? 0)) return unobserved;
+  if (updatedReplicas < Math.min(replicas, wanted)) return `${updatedReplicas} of ${wanted} pods are updated`;
+  if (replicas > wanted) return `${replicas - wanted} of ${replicas} pods are pending termination`;
+  return readyReplicas < wanted ? `${readyReplicas} of ${wanted} pods are ready` : undefined;
+}
+
+/** How long the startup probes let a pod load its data. */
+export function startupMs({ spec }: Workload): number {
+  const probes = (spec?.template?.spec?.containers ?? []).flatMap(({ startupProbe }) => startupProbe ?? []);
+  const seconds = probes.map(({ periodSeconds = 10, failureThreshold = 3 }) => periodSeconds * failureThreshold);
+  return Math.max(0, ...seconds) * 1000;
+}

@@ -1,0 +1,68 @@
+/** The workarounds on the real engine. When a test without a workaround fails, Pulumi may no longer need it. */
+import { beforeAll, expect, test } from "@jest/globals";
+import { execFile } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { promisify } from "node:util";
+import { cacheDirectory } from "../../../tools/launcher/cache-directory.ts";
+import { buildCli, findCli } from "../../../tools/launcher/pulumi/cli.ts";
+import { silentReporter } from "../../unit/silent-reporter.ts";
+
+let outcomes: Record<string, { output: string; error: string; hasData: boolean }>;
+
+// The first run may build Pulumi.
+beforeAll(async () => {
+  const home = mkdtempSync(path.join(tmpdir(), "workarounds-"));
+  try {
+    const cli = (await findCli(cacheDirectory(), silentReporter)) ?? (await buildCli(cacheDirectory(), silentReporter));
+    const env = {
+      PATH: cli.directory,
+      PULUMI_HOME: home,
+      TMPDIR: home,
+      PULUMI_BACKEND_URL: `file://${home}`,
+      PULUMI_CONFIG_PASSPHRASE: "test",
+      PULUMI_SKIP_UPDATE_CHECK: "true",
+    };
+    const { stdout } = await promisify(execFile)(process.execPath, [path.join(import.meta.dirname, "automation.ts")], {
+      env,
+    });
+    outcomes = JSON.parse(stdout) as typeof outcomes;
+  } finally {
+    rmSync(home, { recursive: true });
+  }
+}, 3_600_000);
+
+test("a refused run of the Automation API deletes the stack's resources, unless a gate refuses it", () => {
+  expect(outcomes["refusedWithoutGate"]).toMatchObject({ hasData: false });
+  expect(outcomes["refused"]).toMatchObject({ hasData: true, error: expect.stringContaining("the check says no") });
+});
+
+test("a refusal's message does not name the properties that waited for it", () => {
+  expect(outcomes["refused"]?.error).not.toContain("serializing property");
+});
+
+test("with an SDK that the gate does not fit, the program ends before it changes anything", () => {
+  expect(outcomes["unknownSdk"]).toMatchObject({
+    hasData: true,
+    error: expect.stringContaining("npm install @pulumi/pulumi@"),
+  });
+});
+
+test("the engine takes a planted value for unknown, and only applyAlways runs with it", () => {
+  expect(outcomes["unknownInPreview"]?.output).toContain("applyAlways has run");
+  expect(outcomes["unknownInPreview"]?.output).not.toContain("apply has run");
+});
+
+test("a status appears in the row of a resource that is being created, and only its first line", () => {
+  expect(outcomes["status"]?.output).toMatch(/Stash slow creating .*first line/);
+  expect(outcomes["status"]?.output).not.toContain("second line");
+});
+
+test("--debug prints secrets, unless the program begins with startup.ts", () => {
+  expect(outcomes["debug"]?.output).toContain("Generated4You");
+  expect(outcomes["debugAfterStartup"]).toMatchObject({
+    error: "",
+    output: expect.not.stringContaining("Generated4You"),
+  });
+});

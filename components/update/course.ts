@@ -11,6 +11,7 @@ import type { Settings } from "../settings/index.ts";
 import { keepFieldsOfOthers } from "./fields-of-others.ts";
 import { releaseLeftover } from "./former-managers.ts";
 import { failBlockedJobs } from "./jobs.ts";
+import { refuseUnsafeRestarts } from "./lost-pods.ts";
 import { warnOfPodProblems } from "./pod-problems.ts";
 import { leaveToAutoscalers, repairs, type ObservedObjects } from "./repairs.ts";
 import { awaitRollouts } from "./rollout.ts";
@@ -18,6 +19,7 @@ import { awaitRollouts } from "./rollout.ts";
 type Steps = pulumi.ResourceTransformation[];
 
 export function courseOfUpdate(settings: Settings, api: ClusterApi, observed: ObservedObjects): Steps {
+  const check = withHooks(makesPods, { beforeUpdate: [refuseUnsafeRestarts(api)] });
   const apply: Steps = [
     ({ type, props, opts }) => ({ props: applyPodSettings(settings.pods, type, props), opts }),
     ({ type, name, props, opts }) => ({ props: applyDomain(settings.cluster.domain, type, name, props), opts }),
@@ -32,7 +34,7 @@ export function courseOfUpdate(settings: Settings, api: ClusterApi, observed: Ob
   ];
   // What an update leaves unfinished, the next one repairs: it applies the object again, and waits again.
   const repair = repairs(observed, api);
-  return [repair, ...apply, ...wait];
+  return [repair, check, ...apply, ...wait];
 }
 
 const isObject = (type: string) => type.startsWith("kubernetes:");

@@ -16,5 +16,5 @@ export async function pollPods(api: ClusterApi, namespace: string, labels: Label
   return (await poll.pods).filter(({ metadata }) => hasLabels(metadata.labels, labels));
 }
 
-export const hasLabels = (labels: Labels | undefined, wanted: Labels): boolean =>
+const hasLabels = (labels: Labels | undefined, wanted: Labels): boolean =>
   Object.entries(wanted).every(([key, value]) => labels?.[key] === value);

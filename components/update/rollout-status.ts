@@ -1,12 +1,15 @@
 /** How far the rollout of a Deployment or StatefulSet is. Only reads. */
 import type { ClusterApi } from "../cluster/api.ts";
 import type { PodStatus } from "../cluster/container-problems.ts";
+import { readLostPods } from "./lost-pods.ts";
 import { podsOf, readObstacles, stuckOnFormerImage, type Workload } from "./obstacles.ts";
 import type { Pending } from "./wait.ts";
 
 export interface Rollout extends Pending {
   /** The controller replaces these one at a time, but a store's first new pod may need the others to become ready. */
   readonly outdated?: readonly PodStatus[];
+  /** Set if only lost pods are not ready: which ones, and why. */
+  readonly lacksOnly?: string;
 }
 
 const unobserved = "the controller has not observed the change";
@@ -17,13 +20,20 @@ export async function readRollout(api: ClusterApi, live: Workload, pollMs: numbe
   if (status === undefined) return undefined;
   if (status === unobserved) return { status, stage: status };
   const pods = await podsOf(api, live, pollMs);
-  const { observedGeneration, replicas, updatedReplicas, readyReplicas } = live.status ?? {};
+  const { observedGeneration, replicas, updatedReplicas, readyReplicas = 0 } = live.status ?? {};
+  // A Deployment does not count the pods that terminate.
+  const lost = await readLostPods(
+    api,
+    pods.filter(({ metadata }) => live.kind !== "Deployment" || !metadata.deletionTimestamp),
+  );
+  const withLost = { ...live, status: { ...live.status, readyReplicas: readyReplicas + lost.size } };
+  if (readyReplicas > 0 && pendingRollout(withLost) === undefined) return { lacksOnly: [...lost.values()].join("; ") };
   const mayLoadData = pods.length > 0 && pods.every((pod) => pod.status?.phase === "Running");
   return {
     status,
     stage: [observedGeneration, replicas, updatedReplicas, readyReplicas].join(),
     needsMs: mayLoadData ? startupMs(live) : 0,
-    obstacles: await readObstacles(api, live, pods),
+    obstacles: new Map([...(await readObstacles(api, live, pods)), ...lost]),
     outdated: stuckOnFormerImage(live, pods),
   };
 }

@@ -7,7 +7,7 @@
 import { once } from "node:events";
 import * as pulumi from "@pulumi/pulumi";
 import { ignoreMissing, type ClusterApi, type ObjectReference } from "../cluster/api.ts";
-import { Refusal } from "../contract/messages.ts";
+import { log, Refusal } from "../contract/messages.ts";
 import { endOfRollout, givenUp } from "../workarounds/rollout-condition.ts";
 import type { Workload } from "./obstacles.ts";
 import { stamp } from "./repairs.ts";
@@ -57,16 +57,20 @@ export function superviseRollout(api: ClusterApi, urn: string, object: ObjectRef
     const isOurs = live?.metadata?.annotations?.[condition] === (object as Workload).metadata?.annotations?.[condition];
     const rollout = live && (isApplied || isOurs) ? await readRollout(api, live, limits.pollMs) : undefined;
     await writeTo(api, "because it cannot pull a former image").deletePods(rollout?.outdated ?? []);
-    return rollout ?? (isApplied ? undefined : {});
+    if (rollout?.lacksOnly === undefined) return rollout ?? (isApplied ? undefined : {});
+    if (isApplied) await log.warn(`Not waiting for all of ${titleOf(object)}: ${rollout.lacksOnly}`);
+    return undefined;
   };
   // An API server that is away for a moment is no reason to give up while the provider goes on waiting.
   const tolerantly = () => (applied.signal.aborted ? poll() : poll().catch((): Rollout => ({})));
   const supervised = (async () => {
-    const stuck = await waitFor(urn, { ...limits, wake: applied.signal }, tolerantly);
-    if (stuck && !applied.signal.aborted) {
+    let stuck = await waitFor(urn, { ...limits, wake: applied.signal }, tolerantly);
+    if (!applied.signal.aborted) {
       await Promise.all([once(applied.signal, "abort"), setGivenUp(api, object, "true")]);
+      await setGivenUp(api, object, undefined);
+      // With lost pods, the first wait may have ended before the change.
+      stuck ??= await waitFor(urn, limits, poll);
     }
-    await setGivenUp(api, object, undefined);
     if (stuck?.obstacle !== undefined) throw failed(object, `${stuck.obstacle}\nCorrect the cause, and update again`);
     const { name, namespace = "" } = object.metadata;
     if (stuck)

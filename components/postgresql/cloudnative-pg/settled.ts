@@ -3,13 +3,14 @@ import { removeCommand, setCommand } from "../../settings/commands.ts";
 import type { ClusterApi } from "../../cluster/api.ts";
 import { log, Refusal } from "../../contract/messages.ts";
 import { updateMarker } from "../../contract/update-marker.ts";
+import { readLostPods } from "../../update/lost-pods.ts";
 import { pollPods } from "../../update/poll.ts";
 import { waitFor, type Limits, type Pending } from "../../update/wait.ts";
 import { writeTo } from "../../update/writes.ts";
 import { apiVersion } from "./api.ts";
 import { causesOf } from "./causes.ts";
 import { clusterName, namespace } from "./names.ts";
-import { hasNoData, pendingWork, phases, stageOf, type ClusterState } from "./state.ts";
+import { hasNoData, lacksOnly, pendingWork, phases, stageOf, type ClusterState } from "./state.ts";
 import { unpulledServers } from "./unpulled.ts";
 import { enlargeClaims } from "./volumes.ts";
 
@@ -31,15 +32,19 @@ const unchanged: Waiting = { ...common, calmPolls: 1, progressDeadlineMs: 5 * MI
  * @throws Refusal with the cause and the way out, if it makes no progress for too long or cannot get any further
  */
 export async function superviseCluster(api: ClusterApi, urn: string, name: string, waiting: Waiting): Promise<void> {
-  let [hasGrown, calm] = [false, 0];
+  let [hasGrown, calm, lost] = [false, 0, new Map<string, string>()];
   const stuck = await waitFor<Pending & { explain?: () => Promise<Error> }>(urn, waiting, async () => {
     const cluster = await api.read<ClusterState>({ apiVersion, kind: "Cluster", metadata: { namespace, name } });
     if (cluster === undefined) throw failed(name, "it was deleted", "Make it again: `pulumi up --refresh`");
-    const status = pendingWork(cluster);
+    const pods = await pollPods(api, namespace, { "cnpg.io/cluster": name }, waiting.pollMs);
+    lost = await readLostPods(
+      api,
+      pods.filter(({ metadata }) => metadata.labels?.["cnpg.io/podRole"] === "instance"),
+    );
+    const status = lacksOnly(cluster, [...lost.keys()]) ? undefined : pendingWork(cluster);
     calm = status === undefined ? calm + 1 : 0;
     if (status === undefined) return calm < waiting.calmPolls ? {} : undefined;
 
-    const pods = await pollPods(api, namespace, { "cnpg.io/cluster": name }, waiting.pollMs);
     const causes = causesOf(api, name, pods);
     const failure = hasNoData(cluster) ? await causes.failedJob() : undefined;
     if (failure !== undefined) throw failed(name, failure, wayOut(name, cluster));
@@ -51,7 +56,7 @@ export async function superviseCluster(api: ClusterApi, urn: string, name: strin
     const explain = async () => {
       if (problem !== undefined) return failed(name, problem, correctImage());
       const cause = (await causes.stoppedPod()) ?? (await causes.failedJob());
-      return failed(name, [status, cause].filter(Boolean).join("; "), wayOut(name, cluster));
+      return failed(name, [status, ...lost.values(), cause].filter(Boolean).join("; "), wayOut(name, cluster));
     };
     const stage = (await causes.isWorking()) ? undefined : stageOf(cluster);
     const obstacles = new Map(problem === undefined ? [] : [["image", problem]]);
@@ -59,6 +64,8 @@ export async function superviseCluster(api: ClusterApi, urn: string, name: strin
     return { status, stage, obstacles, explain };
   });
   if (stuck?.explain) throw await stuck.explain();
+  for (const cause of lost.values())
+    await log.warn(`Not waiting for all of PostgreSQL cluster ${name}, whose restarts are postponed: ${cause}`);
 }
 
 const correctImage = () => `Correct it: ${setCommand("images.cloudNativePgPostgresql", "IMAGE")}, then \`pulumi up\``;
@@ -112,7 +119,9 @@ export function settling(name: string, api: ClusterApi, live: ClusterState | und
       const pending = live && pendingWork(live);
       const isPreview = pulumi.runtime.isDryRun();
       if (isPreview && pending !== undefined) {
-        void log.warn(`PostgreSQL cluster ${name}: ${pending}. An update waits until it is ready. ${updateMarker}`);
+        void log.warn(
+          `PostgreSQL cluster ${name}: ${pending}. An update waits for the servers whose nodes are up. ${updateMarker}`,
+        );
       }
       const waits = !isPreview && (live === undefined || pending !== undefined);
       return new pulumi.Stash(

@@ -19,6 +19,7 @@ export interface ClusterState {
     readonly readyInstances?: number;
     /** Set by the first server that runs as the primary, and kept. */
     readonly currentPrimary?: string;
+    readonly targetPrimary?: string;
     readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
   };
 }
@@ -41,6 +42,17 @@ export function pendingWork({ metadata, spec, status }: ClusterState): string | 
   if (phase !== phases.healthy) return phaseReason === "" ? phase : `${phase} (${phaseReason})`;
   const wanted = spec?.instances ?? 1;
   return readyInstances < wanted ? `${readyInstances} of ${wanted} servers are ready` : undefined;
+}
+
+/** Whether the primary and all replicas but the lost ones are ready. The operator postpones restarts until they are back. */
+export function lacksOnly({ metadata, spec, status }: ClusterState, lost: readonly string[]): boolean {
+  const { readyInstances = 0, currentPrimary = "", targetPrimary } = status ?? {};
+  if (lost.length === 0 || metadata?.annotations?.[hibernation] === "on") return false;
+  return (
+    currentPrimary === targetPrimary &&
+    !lost.includes(currentPrimary) &&
+    readyInstances + lost.length >= (spec?.instances ?? 1)
+  );
 }
 
 /**

@@ -133,12 +133,11 @@ describe("a rollout of nine pods that may each load for an hour", () => {
     const status = { toJSON: () => ({ replicas: 9, ...statusAt((minutes += 5)) }) };
     const object = named("apps/v1", "StatefulSet", "shop/one", { spec, status });
     const api = clusterWith([object, { ...pod(updated, {}), status: { phase } }]);
-    // The last read is for the label.
     return superviseRollout(api, "", object, { ...limits, progressDeadlineMs: 20 * 60_000 })
       .outcome()
       .then(
-        () => `complete after ${minutes - 5}`,
-        () => `failed after ${minutes - 5}`,
+        () => `complete after ${minutes}`,
+        () => `failed after ${minutes}`,
       );
   }
 

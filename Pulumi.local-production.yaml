@@ -2,7 +2,7 @@
 config:
   # Printed by npm start.
   launcher:differsFromProduction: >-
-    Kafka runs as a StatefulSet instead of by Strimzi, because no package registry has Strimzi's operator.
+    Kafka runs as a StatefulSet instead of by Strimzi, because the embedded cluster pulls no images.
   bana-data-layer:cluster:
     context: bana-local-production
     protect: false

@@ -71,7 +71,7 @@ jobs:
           restore-keys: start-
       - run: npm test -- ${{ matrix.words }}
         env:
-          # For Strimzi's objects; no package registry has these definitions.
+          # The definitions for Strimzi's objects.
           BANA_CRDS: ${{ env.STRIMZI }}/strimzi-crds-1.0.1.yaml
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2

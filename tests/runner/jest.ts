@@ -30,7 +30,7 @@ export interface JestOptions extends RunOptions {
   readonly wrapper?: readonly string[];
 }
 
-/** The only tests that may be skipped: they need definitions that no package registry has. */
+/** The only tests that may be skipped: they need Strimzi's definitions, which the tests do not download. */
 const mayBeSkipped = /\bBANA_CRDS\b/;
 
 /**

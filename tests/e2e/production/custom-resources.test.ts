@@ -2,7 +2,7 @@ import { kafkaTopic, objectNameOf } from "../../../components/kafka/strimzi/topi
 import { customObjectsOf } from "../../validate/objects.ts";
 import { kubectl } from "../support/kubernetes.ts";
 
-/** Folder with Strimzi's CustomResourceDefinitions, which no package registry has. */
+/** Folder with Strimzi's CustomResourceDefinitions. */
 const source = process.env["BANA_CRDS"];
 
 /** A topic, of which stack production declares none. */

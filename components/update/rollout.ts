@@ -59,7 +59,8 @@ export function superviseRollout(api: ClusterApi, urn: string, object: ObjectRef
     await writeTo(api, "because it cannot pull a former image").deletePods(rollout?.outdated ?? []);
     if (rollout?.lacksOnly === undefined) return rollout ?? (isApplied ? undefined : {});
     if (isApplied) await log.warn(`Not waiting for all of ${titleOf(object)}: ${rollout.lacksOnly}`);
-    return undefined;
+    // If the provider has finished during this poll, the next one sees its change.
+    return isApplied === applied.signal.aborted ? undefined : {};
   };
   // An API server that is away for a moment is no reason to give up while the provider goes on waiting.
   const tolerantly = () => (applied.signal.aborted ? poll() : poll().catch((): Rollout => ({})));

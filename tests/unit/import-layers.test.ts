@@ -22,6 +22,7 @@ const layers = [
   ],
   ["components/monitoring"],
   ["components/network", "components/capacity"],
+  ["components/placement"],
   ["components/preflight"],
   ["components"],
   ["components/program.ts", "components/index.ts", "tools/pages", "tools/local", "tools/plugins"],

@@ -23,11 +23,11 @@ const secret = { apiVersion: "v1", kind: "Secret", metadata: { namespace, name: 
 beforeEach(() => void jest.resetModules());
 
 /** What `npm run status` prints to a user who may not read these paths, or the state. */
-async function status(forbidden: RegExp): Promise<string> {
+async function status(forbidden: RegExp, has: readonly TestObject[] = objects): Promise<string> {
   const replace = (file: string, exports: object) =>
     jest.doMock(`../../../${file}.ts`, () => ({ ...jest.requireActual<object>(`../../../${file}.ts`), ...exports }));
   const report = { phase: (_: string, work: () => unknown) => work() };
-  replace("components/cluster/api", { openClusterApi: () => clusterWith(objects, forbidden) });
+  replace("components/cluster/api", { openClusterApi: () => clusterWith(has, forbidden) });
   replace("tools/launcher/commands/connect", { kubectlFor: () => Promise.resolve({}) });
   replace("tools/launcher/drift/declared", { declaredObjects: () => [secret] });
   replace("tools/launcher/pulumi/stores", {
@@ -65,4 +65,30 @@ test.each([
 
 test("without the state, the cluster is still checked", async () => {
   expect(await status(/^state$|batch/)).toMatch(/^pod .*^stack +unknown +not logged in.*^backups /ms);
+});
+
+const unready = { type: "Ready", status: "False", lastTransitionTime: "2026-01-01T12:00:00Z" };
+const scheduled = { ...pod, spec: { nodeName: "w1" }, status: { phase: "Running", conditions: [unready] } };
+const probe = (lastTimestamp: string) => event("probe", { message: "probe failed", lastTimestamp });
+
+test("a lost node comes first, and its pods have no events", async () => {
+  const node = { apiVersion: "v1", kind: "Node", metadata: { name: "w1" }, status: { conditions: [unready] } };
+  const printed = await status(/^$/, [node, scheduled, probe("2026-01-01T12:00:00Z")]);
+  expect(printed).toMatch(/^cluster .*\nnode +lost +w1, since 2026-01-01T12:00:00Z\n +its pods: nx-redis-0\n/);
+  expect(printed).toMatch(/^pod +lost +nx-broker\/nx-redis-0\nstore/m);
+});
+
+test("only warnings about a pod's present state explain it", async () => {
+  const lastTimestamp = "2026-01-01T12:00:01Z";
+  const stale = [
+    event("started", { type: "Normal", message: "Started container", lastTimestamp }),
+    event("waited", { reason: "FailedScheduling", message: "Insufficient cpu", lastTimestamp }),
+    probe("2026-01-01T11:48:00Z"),
+  ];
+  expect(await status(/^$/, [scheduled, ...stale])).toMatch(/nx-redis-0\nstore/);
+});
+
+test("the probe that made a pod unready is shown, also without the right to list nodes", async () => {
+  const printed = await status(/nodes/, [scheduled, probe("2026-01-01T11:59:58Z")]);
+  expect(printed).toMatch(/^nodes +unknown .*\npod .*nx-redis-0\n +probe failed/m);
 });

@@ -5,6 +5,7 @@ import {
   problemLine,
   type PodStatus,
 } from "../../../components/cluster/container-problems.ts";
+import type { NodeChoice } from "../../../components/placement/nodes.ts";
 import { type FailedProbe, latestProbeFailures } from "./failed-probes.ts";
 import { killedForMemory } from "./memory.ts";
 
@@ -13,25 +14,47 @@ export interface Pod extends PodStatus {
     readonly uid: string;
     readonly labels?: Readonly<Record<string, string>>;
   };
+  readonly spec?: NodeChoice & { readonly nodeName?: string };
   readonly status: PodStatus["status"] & {
     readonly phase: string;
-    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
+    readonly conditions?: readonly {
+      readonly type: string;
+      readonly status: string;
+      readonly message?: string;
+      readonly lastTransitionTime?: string;
+    }[];
   };
 }
 
 /**
  * A line for each pod, and one more for each of its problems.
  * @param keptJobs names of Jobs whose failed pods stay for their logs
+ * @param isLost whether a pod is on a lost node, so that its status and events are out of date
  */
-export function podLines(pods: readonly Pod[], events: readonly FailedProbe[], keptJobs: readonly string[]): string[] {
+export function podLines(
+  pods: readonly Pod[],
+  events: readonly FailedProbe[],
+  keptJobs: readonly string[],
+  isLost: (pod: Pod) => boolean = () => false,
+): string[] {
   return pods.flatMap((pod) => {
-    const { namespace, name, uid } = pod.metadata;
+    const { namespace, name } = pod.metadata;
+    if (isLost(pod)) return [`pod      lost       ${namespace}/${name}`];
     const line = `pod      ${readiness(pod, keptJobs).padEnd(10)} ${namespace}/${name}`;
     const problems = isFine(pod, keptJobs)
       ? []
-      : [...latestProbeFailures(uid, events), ...containerProblems([pod]).map(problemLine), ...exitReasons(pod)];
+      : [...currentWarnings(pod, events), ...containerProblems([pod]).map(problemLine), ...exitReasons(pod)];
     return [line, ...[...killedForMemory(pod), ...problems].map((problem) => `         ${problem}`)];
   });
+}
+
+/** The probes that make a pod unready fail shortly before its condition changes. */
+const PROBE_LEAD_MS = 60_000;
+
+function currentWarnings({ metadata, spec, status }: Pod, events: readonly FailedProbe[]): string[] {
+  const unreadySince = status.conditions?.find(({ type }) => type === "Ready")?.lastTransitionTime;
+  const current = events.filter(({ reason }) => reason !== "FailedScheduling" || spec?.nodeName === undefined);
+  return latestProbeFailures(metadata.uid, current, unreadySince ? Date.parse(unreadySince) - PROBE_LEAD_MS : 0);
 }
 
 /** Whether a pod is ready, or has ended as it should. */

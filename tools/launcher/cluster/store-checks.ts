@@ -4,9 +4,23 @@ import type { Kubectl } from "./kubectl.ts";
 
 const TIMEOUT_MS = 30_000;
 
-/** What a store's own checks find wrong; empty if it has none, or all is well. */
-export async function problemsOf(kubectl: Kubectl, { namespace, check = [] }: Connection): Promise<string[]> {
-  const problems = await Promise.all([check].flat().map((one) => problemsIn(kubectl, { namespace, ...one })));
+/**
+ * What a store's own checks find wrong; empty if it has none, or all is well.
+ * @param choosePod where a check runs; rejects if it cannot run. @default where kubectl chooses
+ */
+export async function problemsOf(
+  kubectl: Kubectl,
+  connection: Connection,
+  choosePod = (_namespace: string, target: string) => Promise.resolve(target),
+): Promise<string[]> {
+  const problems = await Promise.all(
+    [connection.check ?? []].flat().map(({ namespace = connection.namespace, ...check }) =>
+      choosePod(namespace, check.pod).then(
+        (pod) => problemsIn(kubectl, { ...check, namespace, pod }),
+        (error: unknown) => [(error as Error).message],
+      ),
+    ),
+  );
   return problems.flat();
 }
 

@@ -9,11 +9,13 @@ import { print } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
 import { kubectlFor } from "./connect.ts";
 
-const workload = ["--namespace", searchWorkers.namespace, `deployment/${workers}`];
-const inWorker = (...args: readonly string[]) => [
+export const anyWorker = `deployment/${workers}`;
+const namespace = ["--namespace", searchWorkers.namespace];
+const inWorker = (pod: string, ...args: readonly string[]) => [
   "exec",
   "--quiet",
-  ...workload,
+  ...namespace,
+  pod,
   "--container",
   "worker",
   "--",
@@ -33,21 +35,21 @@ export async function searchCommand(target: Target, args: readonly string[]): Pr
   const kubectl = await kubectlFor(target);
   const { program, cluster, env } = kubectl;
   const found = await run({
-    argv: [program, ...cluster, "get", ...workload, "--ignore-not-found", "--output=name"],
+    argv: [program, ...cluster, "get", ...namespace, anyWorker, "--ignore-not-found", "--output=name"],
     env,
   });
   if (found.code !== 0) throw new Error(found.stderr.trim());
   if (found.stdout.trim() === "") throw new Error("This data layer has no search.collections. See docs/search.md");
-  if (isRequest) return passThrough(program, [...cluster, ...inWorker(...args)], env);
+  if (isRequest) return passThrough(program, [...cluster, ...inWorker(anyWorker, ...args)], env);
   const { lines, isWell } = await searchStatus(target, kubectl);
   for (const line of lines) print(line);
   return isWell ? 0 : 1;
 }
 
 /** A line for each collection, and its problems below it. */
-export async function searchStatus(target: Target, { program, cluster, env }: Kubectl) {
+export async function searchStatus(target: Target, { program, cluster, env }: Kubectl, pod = anyWorker) {
   const { code, stdout, stderr } = await run({
-    argv: [program, ...cluster, ...inWorker("status")],
+    argv: [program, ...cluster, ...inWorker(pod, "status")],
     env,
     timeoutMs: 30_000,
   });

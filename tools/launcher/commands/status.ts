@@ -1,13 +1,16 @@
-import { openClusterApi, type ClusterApi } from "../../../components/cluster/api.ts";
+import type { V1Node } from "@kubernetes/client-node";
+import { openClusterApi, type ClusterApi, type List } from "../../../components/cluster/api.ts";
 import { hostAndPort } from "../../../components/contract/address.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
 import { namespace as postgresql } from "../../../components/postgresql/cloudnative-pg/names.ts";
+import { searchWorkers } from "../../../components/search/endpoint.ts";
 import { workers } from "../../../components/search/pods.ts";
 import { status } from "../../local/index.ts";
 import { jobReports, jobStores } from "../backups/jobs.ts";
 import { readJobBackups } from "../backups/read.ts";
 import type { FailedProbe } from "../cluster/failed-probes.ts";
-import type { Kubectl } from "../cluster/kubectl.ts";
+import { LostPods } from "../cluster/lost-pods.ts";
+import { nodeReport } from "../cluster/node-reports.ts";
 import { operatedObjectReports } from "../cluster/operated-objects.ts";
 import { type EndpointSlice, operatorReports, type PostgresqlCluster } from "../cluster/operator-reports.ts";
 import { isFine, type Pod, podLines } from "../cluster/pod-lines.ts";
@@ -23,11 +26,11 @@ import { clusterOf, connectionsIn, deployedStack, reporterOf, type DeployedStack
 import { commandsFor, kubectlHint, startHint, stateDirectory, type Target } from "../pulumi/target.ts";
 import { print } from "../terminal/print.ts";
 import { kubectlFor } from "./connect.ts";
-import { searchStatus } from "./search.ts";
+import { anyWorker, searchStatus } from "./search.ts";
 
 /**
  * `npm run status`: exit code 0 if the cluster runs, all pods are ready or completed, no object differs from the stack,
- * every store passes its check and the last backup succeeded, else 1.
+ * no node is lost or critical, every store passes its check and the last backup succeeded, else 1.
  */
 export async function statusCommand(given: Target): Promise<number> {
   const target = deployedTarget(given);
@@ -36,7 +39,11 @@ export async function statusCommand(given: Target): Promise<number> {
     return 1;
   }
   const api = openClusterApi(clusterOf(target));
-  const arePodsFine = show(await check("pods", () => podReport(target, api)));
+  const { lost, ...pods } = await podReport(target, api).catch((error: unknown) => ({
+    ...failure("pods", error),
+    lost: new LostPods([], []),
+  }));
+  const arePodsFine = show(pods);
   const deployed = await deployedStack(target).catch((error: unknown) => void show(failure("stack", error)));
   if (deployed && declaredObjects(deployed.stack.state).length === 0) {
     print(`The data layer is not deployed. Deploy it with: ${startHint(target)}`);
@@ -47,12 +54,13 @@ export async function statusCommand(given: Target): Promise<number> {
   }
   const reports = await reporterOf(target).phase("Checking the data layer", () =>
     Promise.all([
-      ...(deployed ? storeChecks(target, api, deployed) : []),
+      ...(deployed ? storeChecks(target, api, deployed, lost) : []),
       ...clusterChecks(target, api),
       ...(deployed ? driftChecks(target, api, deployed) : []),
     ]),
   );
-  return show(...reports) && arePodsFine && deployed ? 0 : 1;
+  const { lines, isWell } = joined(reports);
+  return show({ lines: lines.map((line) => lost.correct(line)), isWell }) && arePodsFine && deployed ? 0 : 1;
 }
 
 interface Report {
@@ -97,37 +105,52 @@ async function list<T>({ context }: Target, api: ClusterApi, kind: { apiVersion:
 
 const endpointSlice = { apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice" };
 
-async function podReport(target: Target, api: ClusterApi): Promise<Report> {
-  const [pods, events] = await Promise.all([
+/** The nodes come first: a lost one explains most of what follows. */
+async function podReport(target: Target, api: ClusterApi): Promise<Report & { readonly lost: LostPods }> {
+  const [pods, events, { object: known }] = await Promise.all([
     list<Pod>(target, api, { apiVersion: "v1", kind: "Pod" }, "pods"),
     list<FailedProbe>(target, api, { apiVersion: "v1", kind: "Event" }, "events"),
+    api.lookUp<List<V1Node>>("/api/v1/nodes").catch(() => ({ object: undefined })),
   ]);
+  const lost = new LostPods(known?.items ?? [], pods.items);
+  // A user with rights only in the layer's namespaces still gets a verdict on the rest.
+  const nodes = known
+    ? nodeReport(known.items, pods.items, { kubectl: kubectlHint(target), update: startHint(target) })
+    : {
+        lines: [`nodes    unknown    they could not be listed. See why: ${kubectlHint(target)} get nodes`],
+        isWell: true,
+      };
+  const lines = podLines(pods.items, events.items, keptJobs, (pod) => lost.has(pod));
   const isWell = pods.items.every((pod) => isFine(pod, keptJobs));
-  return joined([{ lines: podLines(pods.items, events.items, keptJobs), isWell }, pods.unread, events.unread]);
+  return { ...joined([nodes, { lines, isWell }, pods.unread, events.unread]), lost };
 }
 
-function storeChecks(target: Target, api: ClusterApi, { stack }: DeployedStack): Promise<Report>[] {
+function storeChecks(target: Target, api: ClusterApi, { stack }: DeployedStack, lost: LostPods): Promise<Report>[] {
+  const choosePod = (namespace: string, pod: string) => lost.avoid(api, namespace, pod);
   const stores = check("store", async () => {
     const connections = connectionsIn(stack.state, target.stack);
     const kubectl = kubectlFor(target);
-    return joined(await Promise.all(connections.map((connection) => storeReport(target, api, kubectl, connection))));
+    const ask = async (connection: Connection) => problemsOf(await kubectl, connection, choosePod);
+    return joined(await Promise.all(connections.map((connection) => storeReport(target, api, ask, connection))));
   });
   const declared = declaredObjects(stack.state);
   const hasSearch = declared.some(({ kind, metadata }) => kind === "Deployment" && metadata.name === workers);
-  return hasSearch ? [stores, check("search", async () => searchStatus(target, await kubectlFor(target)))] : [stores];
+  const search = async () =>
+    searchStatus(target, await kubectlFor(target), await choosePod(searchWorkers.namespace, anyWorker));
+  return hasSearch ? [stores, check("search", search)] : [stores];
 }
 
 async function storeReport(
   target: Target,
   api: ClusterApi,
-  kubectl: Promise<Kubectl>,
+  ask: (connection: Connection) => Promise<string[]>,
   connection: Connection,
 ): Promise<Report> {
   const errors: string[] = [];
   const note = (error: unknown) => void errors.push((error as Error).message);
   const [slices, found = []] = await Promise.all([
     api.list<EndpointSlice>(endpointSlice, connection.namespace).catch(note),
-    kubectl.then((known) => problemsOf(known, connection)).catch(note),
+    ask(connection).catch(note),
   ]);
   let state = errors.length > 0 ? "unknown" : "ready";
   if (found.length > 0) state = "failing";

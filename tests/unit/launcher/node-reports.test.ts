@@ -1,0 +1,113 @@
+import { describe, expect, test } from "@jest/globals";
+import type { V1Node } from "@kubernetes/client-node";
+import { LostPods } from "../../../tools/launcher/cluster/lost-pods.ts";
+import { nodeReport } from "../../../tools/launcher/cluster/node-reports.ts";
+import type { Pod } from "../../../tools/launcher/cluster/pod-lines.ts";
+import { clusterWith } from "../program/cluster.ts";
+
+const namespace = "nx-broker";
+const node = (name: string, zone = name): V1Node => ({
+  metadata: { name, labels: { pool: "ours", "topology.kubernetes.io/zone": zone } },
+});
+const lost = (name: string): V1Node => ({
+  ...node(name),
+  status: { conditions: [{ type: "Ready", status: "Unknown" }] },
+});
+const [a, b, c] = [node("a"), node("b"), node("c")];
+
+/** A pod on each of these nodes, a letter each; `-` for none. */
+const pods = (store: string, nodes: string, labels = {}): Pod[] =>
+  [...nodes].map((nodeName, n) => ({
+    metadata: { namespace, name: `${store}-${n}`, uid: "", labels: { store, ...labels } },
+    spec: { nodeSelector: { pool: "ours" }, ...(nodeName !== "-" && { nodeName }) },
+    status: { phase: nodeName === "-" ? "Pending" : "Running" },
+  }));
+const postgresql = (nodes: string) =>
+  pods("nx-postgresql", nodes, { "cnpg.io/podRole": "instance", "cnpg.io/cluster": "nx-postgresql" });
+
+function report(nodes: readonly V1Node[], ...stores: readonly Pod[][]): string {
+  const { lines, isWell } = nodeReport(nodes, stores.flat(), { kubectl: "kubectl", update: "pulumi up" });
+  return [...lines, isWell ? "well" : "failing"].join("\n");
+}
+
+describe("a node that is away", () => {
+  test("is told with what it means for each store", () => {
+    const text = report([lost("a"), b, c], postgresql("abc"), pods("nx-kafka", "aab"), pods("nx-typesense", "a"));
+    expect(text).toMatch(
+      /^node +lost +a in zone a\n +its pods: nx-postgresql-0, nx-kafka-0, nx-kafka-1, nx-typesense-0/,
+    );
+    expect(text).toContain("PostgreSQL (nx-postgresql) lacks 1 of 3 pods: the others take over");
+    expect(text).toContain("Kafka lacks 2 of 3 pods: too many");
+    expect(text).toMatch(/Typesense lacks 1 of 1 pods: it is unavailable\n.*\nfailing$/);
+  });
+
+  test("is told while pods wait for it", () => {
+    const kafka = pods("nx-kafka", "-bc");
+    expect(report([lost("a"), b, c], kafka)).toMatch(/^node +lost +a.*\n +waiting for a node: nx-kafka-0/);
+    expect(report([{ ...a, spec: { unschedulable: true } }, b, c], kafka)).toContain("kubectl uncordon a");
+  });
+
+  test("is left out if the layer does not miss it", () => {
+    expect(report([a, b, c, lost("d")], postgresql("abc"), pods("nx-redis", "aaabbbccc"))).toBe("well");
+  });
+});
+
+describe("a single point of failure", () => {
+  test.each([
+    ["nx-kafka", "aab"],
+    ["nx-controller", "aab"],
+    ["nx-typesense", "aaabc"],
+    ["nx-redis", "aaaaabbbb"],
+    ["nx-redis", "aaaabbbcc"],
+  ])("is found for %s on the nodes %s", (store, nodes) => {
+    const text = report([a, b, c], postgresql("abc"), pods(store, nodes));
+    expect(text).toMatch(new RegExp(`^node +critical +a: .*${store}-0, ${store}-1.*pulumi up.*failing$`, "s"));
+    expect(text).not.toMatch(/^zone/m);
+  });
+
+  test("can be the node with all pods of the operator, or the only one of their pool", () => {
+    const operator = (nodes: string) => pods("cnpg-controller-manager-5f7d", nodes);
+    expect(report([a, b, c], postgresql("abc"), operator("ab"))).toBe("well");
+    expect(report([a, b, c], postgresql("abc"), operator("aa"))).toMatch(/^node +critical +a: .*delete pod.*failing$/s);
+    const labels = { pool: "default" };
+    const alone = operator("d").map((pod) => ({ ...pod, spec: { nodeName: "d", nodeSelector: labels } }));
+    expect(report([a, b, c, { metadata: { name: "d", labels } }], postgresql("abc"), alone)).toMatch(
+      /critical +d: .*\n.*needs a second node/,
+    );
+  });
+
+  test("can be a zone", () => {
+    expect(report([a, b, c, node("d", "a")], postgresql("abd"))).toMatch(/^zone +critical +a: .*PostgreSQL.*failing$/s);
+  });
+
+  test("is no failure in a pool of two nodes, whatever other nodes there are", () => {
+    expect(report([a, b, { metadata: { name: "other" } }], postgresql("aab"))).toMatch(/needs a third node.*\nwell$/);
+  });
+
+  test("is not told on one node, in one zone, or in staging", () => {
+    expect(report([a], postgresql("aaa"))).toBe("well");
+    expect(report([a, node("b", "a"), node("c", "a")], postgresql("abc"))).toBe("well");
+    expect(report([a, b, c], pods("nx-kafka", "aab"))).toBe("well");
+  });
+});
+
+describe("pods of a lost node", () => {
+  const on = (nodes: string) => new LostPods([lost("a"), b], pods("nx-kafka", nodes));
+  const [metadata, selector] = [{ namespace, name: "any" }, { store: "nx-kafka" }];
+  const api = clusterWith([
+    { apiVersion: "v1", kind: "Service", metadata, spec: { selector } },
+    { apiVersion: "apps/v1", kind: "Deployment", metadata, spec: { selector: { matchLabels: selector } } },
+  ]);
+
+  test.each(["service/any", "deployment/any"])("run no check of %s", async (target) => {
+    expect(await on("a-b").avoid(api, namespace, target)).toBe("nx-kafka-2");
+    await expect(on("a-").avoid(api, namespace, target)).rejects.toThrow("nx-kafka-0 is on the lost node a");
+  });
+
+  test("get no advice to read their logs or to delete them", () => {
+    const problem = "no answer. See why: kubectl logs nx-kafka-0 --tail 9. If it hangs: kubectl delete pod nx-kafka-0";
+    expect(on("ab").correct(problem)).toBe("no answer. nx-kafka-0 is on the lost node a");
+    expect(on("-b").correct(problem)).toBe("no answer. nx-kafka-0 waits for a node");
+    expect(on("ba").correct(problem)).toBe(problem);
+  });
+});

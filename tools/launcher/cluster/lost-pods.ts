@@ -1,0 +1,68 @@
+import type { V1Deployment, V1Node, V1Service } from "@kubernetes/client-node";
+import type { ClusterApi } from "../../../components/cluster/api.ts";
+import { isLost, nameOf } from "../../../components/placement/nodes.ts";
+import { isFine, type Pod } from "./pod-lines.ts";
+
+/** Keeps checks and advice away from the pods of lost nodes, where `exec`, `logs` and `delete` hang. */
+export class LostPods {
+  readonly #pods: readonly Pod[];
+  readonly #lost: readonly Pod[];
+
+  constructor(nodes: readonly V1Node[], pods: readonly Pod[]) {
+    const lost = nodes.filter(isLost).map(nameOf);
+    this.#pods = pods;
+    this.#lost = pods.filter(
+      ({ spec, status }) => lost.includes(spec?.nodeName ?? "") && !["Succeeded", "Failed"].includes(status.phase),
+    );
+  }
+
+  has(pod: Pod): boolean {
+    return this.#lost.includes(pod);
+  }
+
+  /**
+   * What to give `kubectl exec` for a pod's name, `service/NAME` or `deployment/NAME`: kubectl itself may choose a lost pod.
+   * @throws Error if only lost pods could answer
+   */
+  async avoid(api: ClusterApi, namespace: string, target: string): Promise<string> {
+    if (this.#lost.length === 0) return target;
+    const selector = await selectorOf(api, namespace, target);
+    const candidates = this.#pods.filter(
+      ({ metadata }) =>
+        metadata.namespace === namespace &&
+        (selector
+          ? Object.entries(selector).every(([key, value]) => metadata.labels?.[key] === value)
+          : metadata.name === target.replace(/^pod\//, "")),
+    );
+    const lost = candidates.find((pod) => this.has(pod));
+    if (lost === undefined) return target;
+    const living = candidates.filter((pod) => !this.has(pod) && pod.status.phase === "Running");
+    const chosen = living.find((pod) => isFine(pod, [])) ?? living[0];
+    if (chosen === undefined) throw new Error(`not checked: ${whereIs(lost)}`);
+    return chosen.metadata.name;
+  }
+
+  /** A store's problem without the commands for pods that are lost or have no node: its check knows nothing of nodes. */
+  correct(problem: string): string {
+    const away = [...this.#lost, ...this.#pods.filter(({ spec }) => spec?.nodeName === undefined)];
+    const sentences = problem.split(". ").map((sentence, index) => {
+      const words = /\bkubectl .*/.exec(sentence)?.[0].split(" ") ?? [];
+      const pod = away.find(({ metadata }) => words.includes(metadata.name));
+      return pod && index > 0 ? whereIs(pod) : sentence;
+    });
+    return [...new Set(sentences)].join(". ");
+  }
+}
+
+const whereIs = ({ metadata: { name }, spec }: Pod): string =>
+  spec?.nodeName === undefined ? `${name} waits for a node` : `${name} is on the lost node ${spec.nodeName}`;
+
+async function selectorOf(api: ClusterApi, namespace: string, target: string) {
+  const [kind, name = ""] = target.split("/");
+  const metadata = { name, namespace };
+  if (kind === "service")
+    return (await api.read<V1Service>({ apiVersion: "v1", kind: "Service", metadata }))?.spec?.selector;
+  if (kind !== "deployment") return undefined;
+  return (await api.read<V1Deployment>({ apiVersion: "apps/v1", kind: "Deployment", metadata }))?.spec?.selector
+    .matchLabels;
+}

@@ -1,3 +1,4 @@
+import type { RedisSettings } from "../settings/index.ts";
 import { withService, type Endpoint } from "../contract/endpoint.ts";
 
 const port = 6379;
@@ -11,6 +12,9 @@ export const redis = withService("nx-redis", port, {
   /** UID and GID of all processes and volumes. */
   uid: 999,
 });
+
+/** Masters and replicas together: the cluster assigns the roles to pods, and a failover changes them. */
+export const podCount = ({ masters, replicasPerMaster }: RedisSettings): number => masters * (1 + replicasPerMaster);
 
 /** The Jobs that back up. */
 export const redisBackup = {

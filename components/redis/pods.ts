@@ -4,7 +4,7 @@ import { serviceHost } from "../contract/names.ts";
 import type { Files } from "../kubernetes/config-files.ts";
 import { configFiles, inMemory, secretFiles, type JobPodArgs, type PodArgs } from "../kubernetes/pod.ts";
 import { podHosts } from "../kubernetes/stateful-set.ts";
-import { redis, redisInit } from "./endpoint.ts";
+import { podCount, redis, redisInit } from "./endpoint.ts";
 
 export const initName = redisInit.pods["app.kubernetes.io/name"];
 
@@ -12,9 +12,6 @@ const scripts = "/scripts";
 const data = "/data";
 const run = "/run/redis";
 const credentials = "/credentials";
-
-/** Masters and replicas together: the cluster assigns the roles to pods, and a failover changes them. */
-export const podCount = ({ masters, replicasPerMaster }: RedisSettings): number => masters * (1 + replicasPerMaster);
 
 /** DNS names of all nodes, by ordinal. */
 export const nodeHosts = (settings: RedisSettings): string[] =>
@@ -60,13 +57,14 @@ const departures = {
   "syslog-ident": "$(ZONE)/$(NODE_NAME)",
 };
 
-/** The maximum lag is Redis's default, in seconds. */
-const durability = ({ minReplicasToWrite }: RedisSettings): Record<string, number> =>
-  minReplicasToWrite > 0 ? { "min-replicas-to-write": minReplicasToWrite, "min-replicas-max-lag": 10 } : {};
+/** A file that running nodes follow, and no argument: the setting is needed while pods are lost, when no other may restart. */
+export const durability = ({ minReplicasToWrite }: RedisSettings): Files => ({
+  "min-replicas-to-write": `${minReplicasToWrite}\n`,
+});
 
 /** Arguments of redis-server, without the password. */
 export const serverArguments = (settings: RedisSettings): string[] =>
-  options({ ...specified(settings), ...departures, ...durability(settings) });
+  options({ ...specified(settings), ...departures });
 
 const shell = (script: string) => ["sh", `${scripts}/${script}`];
 

@@ -13,9 +13,9 @@ import type { VolumeClaims } from "../kubernetes/volume-claims.ts";
 import type { Destination } from "../object-store/transfer.ts";
 import { generatedPassword } from "../passwords/generated-password.ts";
 import { RedisBackups } from "./backup/redis-backups.ts";
-import { redis } from "./endpoint.ts";
+import { podCount, redis } from "./endpoint.ts";
 import { MetricsLogin, redisExporters, type RedisExporterArgs } from "./exporter.ts";
-import { clusterCheck, declaration, initName, initPod, nodeAddresses, nodePod, podCount } from "./pods.ts";
+import { clusterCheck, declaration, durability, initName, initPod, nodeAddresses, nodePod } from "./pods.ts";
 
 /**
  * Scripts are in folders by who runs them: a `node`, the init `job`, or an `admin`. All three carry out the same `plan`, a node when
@@ -70,6 +70,7 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
     };
     const jobScripts = { ...common, ...plan, ...read("job", "cluster-init.sh"), ...declaration(settings) };
     const others = {
+      ...durability(settings),
       ...read("node", "rejoin.sh", "spread.sh", "tend.awk"),
       ...read("admin", "take-over.sh", "check.sh", "check.awk"),
     };

@@ -51,6 +51,7 @@ END {
     if (!problems && serving < masters) problem(serving " masters serve slots, " masters " are declared. " FIX)
     if (!problems) for (id in name) count_replicas(id)
     if (!problems && replicas > 0) find_neighbours()
+    if (!problems && on_machines >= 3) for (id in name) find_crowded_shard(id)
     if (!problems && moving) problem("slots are being moved between nodes. " FIX)
   }
   exit (problems > 0)
@@ -81,7 +82,7 @@ function count_replicas(id,  host, has, pod) {
 }
 
 # The masters whose loss with one zone, or one machine, would leave no majority. With fewer than three places, one of them
-# always has half of the masters.
+# always has half of the masters: `npm run status` reports that, since only it knows whether there are further machines.
 function find_neighbours(  i, place, beside, number) {
   if (in_zones < 3 && on_machines < 3) return
   for (i = 1; i <= count; i++) if (serves[hosts[i]] > 0) {
@@ -93,6 +94,20 @@ function find_neighbours(  i, place, beside, number) {
   for (place in number) if (2 * number[place] >= serving) {
     problem("the masters " beside[place] " are all " place ": without it, all of Redis would stop. They move apart by themselves " \
       "within minutes, if replicas elsewhere have their data")
+  }
+}
+
+# The machines with more than a third of a shard's pods.
+function find_crowded_shard(id,  i, host, place, beside, number) {
+  for (i = 1; i <= count; i++) {
+    host = hosts[i]
+    if (machine[host] == "" || (host != name[id] && !(host in replicates && replicates[host] == id))) continue
+    place = machine[host]; sub(/^.*\//, "", place)
+    beside[place] = beside[place] (number[place]++ ? ", " : "") short(host)
+  }
+  for (place in number) if (number[place] > int((replicas + 3) / 3)) {
+    problem(beside[place] " have the same keys and are all on machine " place ": its loss can stop writes to them. Replicas change " \
+      "masters by themselves within minutes. If this stays, see \"Pods share a node\" in docs/on-call.md")
   }
 }
 

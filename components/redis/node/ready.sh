@@ -31,7 +31,16 @@ adopt_metrics_login() {
   [ "$(myself acl setuser $(content "$rules") 2>&1)" = OK ] && cat "$rules" >"$metrics_login"
 }
 
+# Applies the setting when it changes, so that a value that somebody has set with CONFIG SET stays until then.
+adopt_min_replicas() {
+  declared=$(content "${0%/*}/min-replicas-to-write")
+  applied=$RUN/min-replicas-to-write
+  [ ! -e "$applied" ] || [ "$declared" != "$(content "$applied")" ] || return 0
+  [ "$(myself config set min-replicas-to-write "$declared" 2>&1)" = OK ] && echo "$declared" >"$applied"
+}
+
 adopt_password
+adopt_min_replicas || log "the server does not accept min-replicas-to-write"
 adopt_metrics_login || log "the server does not accept the exporter's login"
 answers=$(printf 'ping\ninfo server replication\ncluster nodes\n' | ask "$password" 2>&1) || :
 case $answers in

@@ -39,10 +39,12 @@ repoint_peers() {
 }
 
 # Writes the server's configuration file; the arguments are added to it.
-write_passwords() {
+write_configuration() {
   keep_password
   rm -f "$metrics_login"
   (umask 077 && printf '%s %s\n' requirepass "$(quoted "$password")" masterauth "$(quoted "$password")" >"$RUN/redis.conf")
+  cat "${0%/*}/min-replicas-to-write" >"$RUN/min-replicas-to-write"
+  echo "min-replicas-to-write $(content "$RUN/min-replicas-to-write")" >>"$RUN/redis.conf"
 }
 
 # What a node does beside its server: without data, it gets its part in the cluster.
@@ -59,6 +61,6 @@ beside() {
 
 lock_volume
 repoint_peers
-write_passwords
+write_configuration
 put_to_work
 exec redis-server "$RUN/redis.conf" "$@"

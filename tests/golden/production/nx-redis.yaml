@@ -4,6 +4,11 @@ ConfigMap nx-broker/nx-redis:
       nx-redis-0.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-1.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-2.nx-redis-headless.nx-broker.svc.cluster.local
     other: |
       nx-redis-0.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-1.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-2.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-3.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-4.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-5.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-6.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-7.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-8.nx-redis-headless.nx-broker.svc.cluster.local
+  data.min-replicas-to-write:
+    staging: |
+      0
+    other: |
+      1
   data.replicas-per-master:
     staging: |
       0
@@ -492,6 +497,7 @@ PodDisruptionBudget nx-broker/nx-redis-exporter (not in staging):
     selector:
       matchLabels:
         app.kubernetes.io/name: nx-redis-exporter
+    unhealthyPodEvictionPolicy: AlwaysAllow
 RandomPassword nx-redis-metrics-secret-password (not in staging):
   keepers:
     version: "1"
@@ -518,14 +524,6 @@ StatefulSet nx-broker/nx-redis:
   spec.replicas:
     staging: 3
     other: 9
-  spec.template.spec.containers[redis].args[32]:
-    other: --min-replicas-to-write
-  spec.template.spec.containers[redis].args[33]:
-    other: "1"
-  spec.template.spec.containers[redis].args[34]:
-    other: --min-replicas-max-lag
-  spec.template.spec.containers[redis].args[35]:
-    other: "10"
 StatefulSet nx-broker/nx-redis-exporter (not in staging):
   apiVersion: apps/v1
   kind: StatefulSet

@@ -2,7 +2,7 @@ ConfigMap nx-broker/nx-redis:
   apiVersion: v1
   data:
     alive.sh: components/redis/node/alive.sh 6118c7b323ff
-    check.awk: components/redis/admin/check.awk f99f48a31046
+    check.awk: components/redis/admin/check.awk 67f3f7473d94
     check.sh: components/redis/admin/check.sh 371061e4407f
     cluster-init.sh: components/redis/job/cluster-init.sh 7958a2b17c0b
     cluster.sh: components/redis/plan/cluster.sh c295d22fbdf2
@@ -11,15 +11,17 @@ ConfigMap nx-broker/nx-redis:
       nx-redis-0.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-1.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-2.nx-redis-headless.nx-broker.svc.cluster.local
     masters: |
       3
+    min-replicas-to-write: |
+      0
     node.sh: components/redis/node/node.sh f181037e38ec
     placement.awk: components/redis/plan/placement.awk 463d51645657
     plan-cluster.awk: components/redis/plan/plan-cluster.awk 106b5b1972da
-    ready.sh: components/redis/node/ready.sh 00dd2455499f
+    ready.sh: components/redis/node/ready.sh a7b52c6ab633
     rejoin.sh: components/redis/node/rejoin.sh 1dcb37329db5
     replicas-per-master: |
       0
-    spread.sh: components/redis/node/spread.sh f4d248db377e
-    start.sh: components/redis/node/start.sh 00907ae34286
+    spread.sh: components/redis/node/spread.sh caeef497d8eb
+    start.sh: components/redis/node/start.sh d8ff326a8968
     stop.sh: components/redis/node/stop.sh aec292868701
     take-over.sh: components/redis/admin/take-over.sh 5cf593ae55c8
     tend.awk: components/redis/node/tend.awk ac6dcce0b818
@@ -283,7 +285,7 @@ StatefulSet nx-broker/nx-redis:
     template:
       metadata:
         annotations:
-          checksum/files: 35a6f82d6e25bd1631477f424bb06ddd8dcb02c8fb0c8ac885598c76f151e859
+          checksum/files: 94583428402e7e7176ee39d9d84f62f64aeb29e140d08b2d825e000fa264a274
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: redis

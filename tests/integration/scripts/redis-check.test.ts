@@ -96,6 +96,19 @@ describe("Redis's check", () => {
     );
   });
 
+  test("says which pods of a shard share a machine", () => {
+    const replicas = [3, 4, 5, 6, 7, 8].map((n) => view(n, { flags: "slave", master: `id${String(n % 3)}` }));
+    const on = (machines: string) =>
+      check(
+        2,
+        [...three, ...replicas],
+        "ok",
+        [...machines].map((name) => `/${name}`),
+      );
+    expect(on("abcbcacab")).toEqual([]);
+    expect(on("abcbcabab")).toEqual(matching(/^nx-redis-3, nx-redis-6 have the same keys and are all on machine b/));
+  });
+
   test("finds a cluster without a majority, and one that was never formed", () => {
     expect(check(0, [master(0), failing(1), failing(2)], "fail")[0]).toMatch(
       /^CLUSTERDOWN: this node reaches no majority/,

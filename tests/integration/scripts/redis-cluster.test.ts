@@ -223,3 +223,59 @@ describe("a cluster with a replica of each master", () => {
     expect(await served(left)).toBe(count);
   });
 });
+
+describe("a cluster with two replicas of each master on three machines", () => {
+  const settings = { masters: 3, replicasPerMaster: 2, minReplicasToWrite: 1 };
+  const machines = [..."abcabcabc"].map((name) => `/${name}`);
+
+  beforeAll(async () => {
+    nodes = new RedisNodes(settings, { programs, machines });
+    await nodes.start(...machines.keys());
+    await succeed(0, "cluster-init.sh");
+    await eventually(async () => {
+      await nodes.fill(0, count);
+      expect(await served()).toBe(count);
+    }, often);
+  });
+  afterAll(() => nodes.remove());
+
+  test("separates the pods of a shard after they have changed machines", async () => {
+    const shards = async () => {
+      const all = [...(await nodes.seenBy(0))];
+      return all
+        .filter(([, { hasSlots }]) => hasSlots)
+        .map(([n, { id }]) => [n, ...all.flatMap(([replica, { master }]) => (master === id ? replica : []))]);
+    };
+    const before = await shards();
+    const replicaOn = (machine: string, master: number) =>
+      before.find(([n]) => n === master)?.find((n) => machines[n] === machine) ?? -1;
+    const [first, second] = [replicaOn("/b", 0), replicaOn("/a", 1)];
+    for (const n of [first, second]) await nodes.stop(n);
+    // Here a node keeps its address, so only its absence shows that something has changed.
+    await eventually(async () => (await seen(first))?.flags === "slave,fail", often);
+    [machines[first], machines[second]] = ["/a", "/b"];
+    await nodes.start(first, second);
+    await eventually(async () => {
+      const places = (await shards()).map((shard) =>
+        shard
+          .map((n) => machines[n])
+          .sort()
+          .join(""),
+      );
+      expect(places).toEqual(["/a/b/c", "/a/b/c", "/a/b/c"]);
+      await succeed(0, "check.sh");
+    });
+    expect(await served()).toBe(count);
+  });
+
+  test("follows minReplicasToWrite without a restart, and keeps a value set by hand until it changes", async () => {
+    const value = async () => (await nodes.cli(0, "config", "get", "min-replicas-to-write")).split("\n")[1];
+    expect(await value()).toBe("1");
+    await nodes.cli(0, "config", "set", "min-replicas-to-write", "2");
+    await succeed(0, "ready.sh");
+    expect(await value()).toBe("2");
+    nodes.declare({ ...settings, minReplicasToWrite: 0 });
+    await succeed(0, "ready.sh");
+    expect(await value()).toBe("0");
+  });
+});

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { declaration, serverArguments } from "../../../components/redis/pods.ts";
+import { declaration, durability, serverArguments } from "../../../components/redis/pods.ts";
 import { redis } from "../../../components/settings/redis.ts";
 import type { CommandResult } from "./server.ts";
 
@@ -46,20 +46,26 @@ export class RedisNodes {
     // Pods mount their scripts in one folder.
     for (const entry of readdirSync(component, { recursive: true, withFileTypes: true }))
       if (entry.isFile()) cpSync(path.join(entry.parentPath, entry.name), path.join(this.#scripts, entry.name));
-    for (const [name, text] of Object.entries(declaration(settings)))
-      writeFileSync(path.join(this.#scripts, name), text);
+    this.declare(given);
     for (const name of ["credentials", "backup"]) mkdirSync(path.join(this.#folder, name));
     writeFileSync(path.join(this.#folder, "credentials", "REDIS_PASSWORD"), password);
     mkdirSync(path.join(this.#folder, "bin"));
     // The names of the nodes; no other one resolves.
     this.#command("getent", 'n=${2#nx-redis-}; echo "127.0.7.$((${n%%.*} + 1)) STREAM $2"');
     // Pauses are shorter, so that a test does not wait for minutes.
-    this.#command("sleep", '[ "$1" != 60 ] || set -- 1; exec /bin/sleep "$@"');
+    this.#command("sleep", 'case $1 in 20 | 60) set -- 1 ;; esac; exec /bin/sleep "$@"');
     // In a pod, a node also listens at localhost.
     this.#command(
       "redis-cli",
       `PATH=\${PATH#*:}; case " $* " in *" -h "*) ;; *" -p $PORT "*) set -- -h "$HOST" "$@" ;; esac; exec redis-cli "$@"`,
     );
+  }
+
+  /** Writes the files that follow the settings, as the kubelet does in running pods. */
+  declare(given: Parameters<typeof redis.parse>[0]): void {
+    const settings = redis.parse(given);
+    for (const [name, text] of Object.entries({ ...declaration(settings), ...durability(settings) }))
+      writeFileSync(path.join(this.#scripts, name), text);
   }
 
   #command(name: string, script: string): void {

@@ -181,3 +181,14 @@ test.each([
   expect(text).toContain("would drop");
   expect(text).not.toContain("hunter2");
 });
+
+test("redis.minReplicasToWrite keeps the parameter of a hand-made Redis", async () => {
+  const given = append(redis, `${server}/command`, "--min-replicas-to-write", "1");
+  expect(await refusal(given)).toContain("redis.minReplicasToWrite 1");
+  expect(
+    await refusal(
+      given,
+      editPlan("ConfigMap nx-broker/nx-redis", "data/min-replicas-to-write", () => "1\n"),
+    ),
+  ).toBe("");
+});

@@ -23,7 +23,11 @@ export function plannedConfiguration(successor: Subject): Entry[] {
   const { parameters, traits } = startOf(successor);
   const files = plannedFiles(successor);
   const file = files["pgbouncer.ini"] ?? files["server.properties"] ?? files["connect-distributed.properties"] ?? "";
-  return [...prefixed("parameter", [...entriesOf(file), ...parameters]), ...traits];
+  // Redis reads this parameter from a file of the same name.
+  const mounted = Object.entries(files).flatMap(([name, text = ""]): Entry[] =>
+    name === "min-replicas-to-write" ? [[name, text.trim()]] : [],
+  );
+  return [...prefixed("parameter", [...entriesOf(file), ...mounted, ...parameters]), ...traits];
 }
 
 /** The files in the data folder stay, but the new arguments override them, and name another pg_hba.conf. */

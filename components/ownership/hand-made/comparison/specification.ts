@@ -163,6 +163,7 @@ export const specification: Readonly<Record<string, Specified>> = {
       "parameter cluster-announce-(ip|hostname)=[$].*",
       "parameter cluster-announce-(bus-)?port=1?6379",
       "parameter notify-keyspace-events=",
+      "parameter min-replicas-max-lag=10",
       "user default",
     ],
   },

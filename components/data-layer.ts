@@ -22,6 +22,7 @@ import { Network } from "./network/network.ts";
 import { Operators } from "./operators/operators.ts";
 import { OwnershipMark } from "./ownership/mark.ts";
 import { Ownership } from "./ownership/ownership.ts";
+import { placementRules } from "./placement/rules.ts";
 import { PlanCheck } from "./preflight/plan-check.ts";
 import { Redis } from "./redis/redis.ts";
 import { Search } from "./search/search.ts";
@@ -95,7 +96,11 @@ export class DataLayer extends pulumi.ComponentResource {
     // If preflight fails, the ownership check never settles: chain both, so that dependents reject.
     const allowed = planCheck.passed.then(() => ownership.checked);
     const transformations = courseOfUpdate(settings, api, args.observed ?? {});
-    const own = { parent: this, providers: [provider], transformations };
+    const own = {
+      parent: this,
+      providers: [provider],
+      transformations: [placementRules(args.placement), ...transformations],
+    };
 
     // What a component waits for holds for its children: see "The course of an update" in docs/architecture.md.
     const names = namespacesOf(settings);

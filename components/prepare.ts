@@ -1,6 +1,7 @@
 /** What comes before `new DataLayer`: the settings, the manifests of operators, and what the cluster has. */
 import type * as pulumi from "@pulumi/pulumi";
 import { openClusterApi, type ClusterApi } from "./cluster/api.ts";
+import { log } from "./contract/messages.ts";
 import { capture } from "./debezium/capture/pods.ts";
 import { applicationUser } from "./kafka/user.ts";
 import { observeObjects, type ObservedObjects } from "./update/repairs.ts";
@@ -11,6 +12,8 @@ import { withFewerRights } from "./operators/rights.ts";
 import { withRunningStrimzi } from "./operators/running-version.ts";
 import { findDataLayer, type LiveLayer } from "./ownership/live-layer.ts";
 import { providerKubeconfig } from "./ownership/provider.ts";
+import { choosePlacement } from "./placement/choose.ts";
+import type { Placement } from "./placement/rules.ts";
 import { checkDeletions } from "./postgresql/cloudnative-pg/deletion.ts";
 import { liveClusters } from "./postgresql/cloudnative-pg/live-clusters.ts";
 import type { LiveClusters } from "./postgresql/cloudnative-pg/state.ts";
@@ -36,6 +39,8 @@ export interface DataLayerArgs {
   readonly found: LiveLayer;
   /** The objects of a layer that runs. @default none is repaired */
   readonly observed?: ObservedObjects;
+  /** Which pods must be on different nodes. @default they only prefer it */
+  readonly placement?: Placement;
   /** The cluster that the layer's objects are compared with before any of them is registered. @default they are not compared */
   readonly cluster?: ClusterApi;
 }
@@ -70,7 +75,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
   const cluster = openClusterApi({ context, kubeconfig });
   // First, and alone: parsing manifests blocks the program for seconds, which would look like a cluster that does not answer.
   await cluster.checkAccess();
-  const [settings, manifests, postgresqlClusters, postgresqlPrimary, found, objects] = await Promise.all([
+  const [settings, manifests, postgresqlClusters, postgresqlPrimary, found, objects, placement] = await Promise.all([
     withApiServer(cluster, given)
       .then((known) => withRunningStrimzi(cluster, known))
       .then((known) => withDiscovery(cluster, known)),
@@ -87,10 +92,23 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
       maxConnections: given.postgresql.maxConnections,
     }),
     observeObjects(cluster),
+    choosePlacement(cluster, given),
   ]);
   checkDeletions(settings, postgresqlClusters);
+  for (const text of placement.warnings) await log.warn(text);
   // Before the first update has marked the cluster, the state has nothing that could differ from it.
   const observed = found.owner ? { ...objects, Cluster: [...postgresqlClusters.values()] } : {};
   kubeconfig ??= providerKubeconfig(context);
-  return { settings, manifests, context, kubeconfig, postgresqlClusters, postgresqlPrimary, found, observed, cluster };
+  return {
+    settings,
+    manifests,
+    context,
+    kubeconfig,
+    postgresqlClusters,
+    postgresqlPrimary,
+    found,
+    observed,
+    placement,
+    cluster,
+  };
 }

@@ -8,6 +8,9 @@ rules:
     resources:
       [configmaps, limitranges, namespaces, nodes, persistentvolumeclaims, persistentvolumes, resourcequotas, services]
     verbs: [get, list]
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get, list]
   - apiGroups: [autoscaling]
     resources: [horizontalpodautoscalers]
     verbs: [get, list]

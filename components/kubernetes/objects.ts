@@ -19,8 +19,20 @@ export const configMap = (name: string, place: Place, data: Texts, opts: Options
 export const opaqueSecret = (name: string, place: Place, stringData: Texts, opts: Options) =>
   new k8s.core.v1.Secret(name, { metadata: metadataOf(name, place), type: "Opaque", stringData }, opts);
 
-/** Lets a drain of nodes take only one of the pods at a time. */
-export function disruptionBudget(metadata: ReturnType<typeof metadataOf>, { pods }: Endpoint, opts: Options): void {
-  const spec = { maxUnavailable: 1, selector: { matchLabels: pods } };
+/**
+ * Lets a drain evict one of the pods at a time.
+ * @param evictsUnready whether unready pods may always go. Not for a store's servers, which may still be part of its quorum
+ */
+export function disruptionBudget(
+  metadata: ReturnType<typeof metadataOf>,
+  { pods }: Endpoint,
+  opts: Options,
+  { evictsUnready = true } = {},
+): void {
+  const spec = {
+    maxUnavailable: 1,
+    selector: { matchLabels: pods },
+    ...(evictsUnready && { unhealthyPodEvictionPolicy: "AlwaysAllow" }),
+  };
   new k8s.policy.v1.PodDisruptionBudget(metadata.name, { metadata, spec }, opts);
 }

@@ -58,7 +58,7 @@ interface BasePodArgs {
 
 /** A long-running pod. */
 export interface PodArgs extends BasePodArgs {
-  /** Labels of the pods to spread over nodes. Best effort. */
+  /** Labels of the pods to spread over nodes. A preference, which components/placement makes a requirement where it can. */
   readonly spread: Readonly<Record<string, string>>;
   /** Spread them over zones too. @default false */
   readonly acrossZones?: boolean;
@@ -96,6 +96,12 @@ export const leavingLostNodes = (given: NodePool["tolerations"]): NodePool["tole
   ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]
     .filter((key) => !given.some((own) => own.key === key && (own.effect ?? "NoExecute") === "NoExecute"))
     .map((key) => ({ key, operator: "Exists", effect: "NoExecute", tolerationSeconds: 10 }));
+
+/** The pool for pods without a volume, which can start elsewhere at once. */
+export const withFastEviction = (pool: NodePool): NodePool => ({
+  ...pool,
+  tolerations: [...pool.tolerations, ...leavingLostNodes(pool.tolerations)],
+});
 
 function environmentVariable(name: string, value: EnvironmentValue): k8s.types.input.core.v1.EnvVar {
   if (typeof value === "string") return { name, value };

@@ -78,7 +78,7 @@ export function statefulSet(
   const claims = Array.from({ length: replicas }, (_, ordinal) =>
     volumeClaims.claim(`${name}-${ordinal}`, namespace, volumeSize, opts),
   );
-  if (replicas > 1) disruptionBudget(metadata, endpoint, opts);
+  if (replicas > 1) disruptionBudget(metadata, endpoint, opts, { evictsUnready: false });
   return new k8s.apps.v1.StatefulSet(
     name,
     {

@@ -3,7 +3,14 @@ import { columnsOf, linksOf } from "../settings/search-links.ts";
 import { searchConnections, type SearchSettings } from "../settings/search.ts";
 import { portName } from "../contract/endpoint.ts";
 import type { PostgresqlStore, SearchStore } from "../contract/stores.ts";
-import { configFiles, inMemory, secretFiles, type JobPodArgs, type PodArgs } from "../kubernetes/pod.ts";
+import {
+  configFiles,
+  inMemory,
+  secretFiles,
+  withFastEviction,
+  type JobPodArgs,
+  type PodArgs,
+} from "../kubernetes/pod.ts";
 import { searchInit, searchWorkers } from "./endpoint.ts";
 import type { Declaration } from "./worker/config.ts";
 
@@ -108,7 +115,7 @@ export function workerPod({ settings, image, pool, kafkaSecret, typesense, check
   return {
     labels: searchWorkers.pods,
     checksums,
-    pool,
+    pool: withFastEviction(pool),
     spread: searchWorkers.pods,
     // `node` in the image.
     uid: 1000,

@@ -21,6 +21,7 @@ export const alertNames = [
   "BanaBackupTooOld",
   "BanaVolumeFull",
   "BanaServerNotReady",
+  "BanaSinglePointOfFailure",
   "BanaJobFailed",
   "BanaCertificateExpires",
   "BanaMetricsMissing",

@@ -6,6 +6,9 @@ export const cluster = "nx";
 /** Pools of nodes. The brokers' pods are then named as those of the StatefulSet: `nx-kafka-0`. */
 export const pools = { brokers: "kafka", controllers: "controller" } as const;
 
+/** Three: they hold the quorum of two after the loss of one. Strimzi cannot change the number later. */
+export const controllers = 3;
+
 const namespace = "nx-broker";
 
 /** The pods carry the operator's labels, which their selectors and ours share. */

@@ -1,6 +1,7 @@
 import { metadataVersionOf } from "../../settings/index.ts";
 import type { KafkaSettings, KafkaStrimziSettings, NodePool, ResourceSettings } from "../../settings/index.ts";
 import { backend, search } from "../../contract/endpoint.ts";
+import { withFastEviction } from "../../kubernetes/pod.ts";
 import { brokerNumbers } from "../broker-numbers.ts";
 import { brokers } from "./endpoints.ts";
 import { goals } from "./goals.ts";
@@ -72,7 +73,7 @@ export function kafkaCluster(args: KafkaClusterArgs) {
   const { settings, strimzi, pool, operator, registry, poolsChecksum, exporter } = args;
   const { version, metadataVersion = metadataVersionOf(version) } = strimzi;
   const image = images(registry, operator, version);
-  const pod = podTemplate(pool);
+  const pod = podTemplate(withFastEviction(pool));
   return {
     kafka: {
       ...image.kafka,

@@ -1,10 +1,7 @@
 import type { KafkaSettings, KafkaStrimziSettings, NodePool, ResourceSettings } from "../../settings/index.ts";
 import { parseQuantity } from "../../settings/quantity.ts";
-import { kafkaNodes, pools } from "./endpoints.ts";
+import { controllers, kafkaNodes, pools } from "./endpoints.ts";
 import { readOnlyContainer, restrictedContainer, spreadPodTemplate } from "./pod-template.ts";
-
-/** Three: they hold the quorum of two after the loss of one. Strimzi cannot change the number later. */
-const controllers = 3;
 
 /** Node ids. Each pool has a range of its own, so that the brokers are 0, 1, 2 and new ones follow. */
 const ids = { brokers: "[0-99]", controllers: "[100-199]" };

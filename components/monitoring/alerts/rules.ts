@@ -2,6 +2,7 @@ import type { Settings } from "../../settings/index.ts";
 import type { Alert } from "./alert.ts";
 import { commonAlerts } from "./common.ts";
 import { kafkaAlerts } from "./kafka.ts";
+import { placementAlerts } from "./placement.ts";
 import { postgresqlAlerts } from "./postgresql.ts";
 import { redisAlerts } from "./redis.ts";
 import { searchAlerts } from "./search.ts";
@@ -12,6 +13,7 @@ export const alertsOf = (settings: Settings): readonly Alert[] => [
   ...redisAlerts(settings),
   ...kafkaAlerts(settings),
   ...searchAlerts(settings),
+  ...placementAlerts(settings),
   ...commonAlerts(settings),
 ];
 

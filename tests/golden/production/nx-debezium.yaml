@@ -154,3 +154,4 @@ PodDisruptionBudget nx-search/nx-debezium (not in staging):
     selector:
       matchLabels:
         app.kubernetes.io/name: debezium
+    unhealthyPodEvictionPolicy: AlwaysAllow

@@ -70,6 +70,15 @@ Kafka nx-broker/nx (not in staging):
                         values:
                           - stateful
           enableServiceLinks: false
+          tolerations:
+            - effect: NoExecute
+              key: node.kubernetes.io/not-ready
+              operator: Exists
+              tolerationSeconds: 10
+            - effect: NoExecute
+              key: node.kubernetes.io/unreachable
+              operator: Exists
+              tolerationSeconds: 10
     entityOperator:
       template:
         pod:
@@ -83,6 +92,15 @@ Kafka nx-broker/nx (not in staging):
                         values:
                           - stateful
           enableServiceLinks: false
+          tolerations:
+            - effect: NoExecute
+              key: node.kubernetes.io/not-ready
+              operator: Exists
+              tolerationSeconds: 10
+            - effect: NoExecute
+              key: node.kubernetes.io/unreachable
+              operator: Exists
+              tolerationSeconds: 10
         topicOperatorContainer:
           env:
             - name: STRIMZI_USE_FINALIZERS
@@ -201,6 +219,15 @@ Kafka nx-broker/nx (not in staging):
                         values:
                           - stateful
           enableServiceLinks: false
+          tolerations:
+            - effect: NoExecute
+              key: node.kubernetes.io/not-ready
+              operator: Exists
+              tolerationSeconds: 10
+            - effect: NoExecute
+              key: node.kubernetes.io/unreachable
+              operator: Exists
+              tolerationSeconds: 10
 KafkaNodePool nx-broker/controller (not in staging):
   apiVersion: kafka.strimzi.io/v1
   kind: KafkaNodePool

@@ -638,6 +638,7 @@ PodDisruptionBudget nx-persistent/nx-postgresql-pooler (not in staging):
     selector:
       matchLabels:
         cnpg.io/poolerName: nx-postgresql-pooler
+    unhealthyPodEvictionPolicy: AlwaysAllow
 PodDisruptionBudget nx-persistent/nx-postgresql-pooler-session (not in staging):
   apiVersion: policy/v1
   kind: PodDisruptionBudget
@@ -652,6 +653,7 @@ PodDisruptionBudget nx-persistent/nx-postgresql-pooler-session (not in staging):
     selector:
       matchLabels:
         cnpg.io/poolerName: nx-postgresql-pooler-session
+    unhealthyPodEvictionPolicy: AlwaysAllow
 Pooler nx-persistent/nx-postgresql-pooler (not in staging):
   apiVersion: postgresql.cnpg.io/v1
   kind: Pooler

@@ -273,6 +273,15 @@ Deployment nx-persistent/nx-pgbouncer:
             type: RuntimeDefault
         shareProcessNamespace: true
         terminationGracePeriodSeconds: 90
+        tolerations:
+          - effect: NoExecute
+            key: node.kubernetes.io/not-ready
+            operator: Exists
+            tolerationSeconds: 10
+          - effect: NoExecute
+            key: node.kubernetes.io/unreachable
+            operator: Exists
+            tolerationSeconds: 10
         topologySpreadConstraints:
           - labelSelector:
               matchLabels:

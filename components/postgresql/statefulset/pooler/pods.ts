@@ -1,7 +1,7 @@
 import { poolerConnections, type NodePool, type PgBouncerSettings } from "../../../settings/index.ts";
 import { portName } from "../../../contract/endpoint.ts";
 import { fill } from "../../../kubernetes/config-files.ts";
-import { configFiles, inMemory, secretFiles, type PodArgs } from "../../../kubernetes/pod.ts";
+import { configFiles, inMemory, secretFiles, withFastEviction, type PodArgs } from "../../../kubernetes/pod.ts";
 import { database, roles, sessionDatabase } from "../../names.ts";
 import { primary } from "../endpoints.ts";
 import { primaryHost } from "../pods.ts";
@@ -91,7 +91,7 @@ export function pgbouncerPod({ settings, image, pool, secrets, checksums }: PgBo
   return {
     labels: pgbouncer.pods,
     checksums,
-    pool,
+    pool: withFastEviction(pool),
     spread: pgbouncer.pods,
     uid,
     gracePeriod: 90,

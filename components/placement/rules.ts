@@ -59,9 +59,16 @@ function requiring(object: Placed, rule: Partial<Constraint>): Placed {
   const given = pod.topologySpreadConstraints ?? [];
   const preferred = given.find(({ topologyKey }) => topologyKey === hostnameLabel);
   if (preferred?.whenUnsatisfiable !== "ScheduleAnyway") return object;
-  const topologySpreadConstraints = [...given, { ...preferred, whenUnsatisfiable: "DoNotSchedule", ...rule }];
+  // In its place: strategic merge patches would mix up two constraints with one topology key.
+  const topologySpreadConstraints = given.map((each) =>
+    each === preferred ? { ...each, whenUnsatisfiable: "DoNotSchedule", ...rule } : each,
+  );
+  // Below a limit of several pods, an emptier node is still better.
+  const podAffinityTerm = { topologyKey: hostnameLabel, labelSelector: preferred.labelSelector };
+  const podAntiAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 50, podAffinityTerm }] };
+  const apart = (rule.maxSkew ?? 1) > 1 && { affinity: { ...pod.affinity, podAntiAffinity } };
   const { template } = object.spec ?? {};
-  const changed = { [template?.pod ? "pod" : "spec"]: { ...pod, topologySpreadConstraints } };
+  const changed = { [template?.pod ? "pod" : "spec"]: { ...pod, ...apart, topologySpreadConstraints } };
   return { ...object, spec: { ...object.spec, template: { ...template, ...changed } } };
 }
 

@@ -61,3 +61,11 @@ test("budgets let a drain evict a node's pods, and unready pods that have no dat
   expect(find("Kafka", "nx")).toHaveProperty("spec.kafka.template.podDisruptionBudget.maxUnavailable", 2);
   expect(find("PodDisruptionBudget", "nx-debezium")).toHaveProperty("spec.unhealthyPodEvictionPolicy", "AlwaysAllow");
 });
+
+test("no topology key occurs twice, which a strategic merge patch could not apply", () => {
+  const constraints = find("StatefulSet", "nx-redis").spec?.template?.spec?.topologySpreadConstraints;
+  expect(constraints?.map(({ topologyKey }) => topologyKey)).toEqual([
+    "topology.kubernetes.io/zone",
+    "kubernetes.io/hostname",
+  ]);
+});

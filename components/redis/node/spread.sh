@@ -21,9 +21,14 @@ spread() {
   for _ in $(seq 100); do
     steps=$(plan 2>/dev/null) || return 1
     case $steps in
-      done) rm -f "$moving"; return 0 ;;
+      done) resets=0; rm -f "$moving"; return 0 ;;
       promote*) waits=10 ;;
-      *'cluster reset soft') waits=30; : >"$moving" ;;
+      *'cluster reset soft')
+        # Each costs a full copy of a master's keys: give up on a plan that does not end.
+        [ "$resets" -lt "$(wc -w <"$scripts/hosts")" ] || return 0
+        resets=$((resets + 1)) waits=30
+        : >"$moving"
+        ;;
       run*) [ -e "$moving" ] || return 1 ;;
       wait*) waits=$((waits - 1)); [ "$waits" -ge 0 ] || return 1; sleep 1; continue ;;
       *) return 1 ;;
@@ -36,7 +41,7 @@ spread() {
   return 1
 }
 
-last='' checked=''
+last='' checked='' resets=0
 while sleep 20; do
   now=$(members) tried=''
   # During a rollout they change all the time.

@@ -19,7 +19,7 @@ function fewer(count, from, to) { return from == to ? 0 : count[from] - 1 - coun
 
 # Gives each master the declared number of replicas, on other machines and in other zones than its own and each other's,
 # with as few changes as possible.
-function place_replicas(  n, m, better, other) {
+function place_replicas(  n, m, better) {
   for (n = 0; n < nodes; n++) if (!is_master[n]) {
     of[n] = -1
     if (master[n] in number && is_master[number[master[n]]]) was[n] = number[master[n]]
@@ -34,9 +34,7 @@ function place_replicas(  n, m, better, other) {
   }
   do {
     better = 0
-    for (n = 0; n < nodes; n++) for (other = 0; other < n; other++) {
-      if (!is_master[n] && !is_master[other] && of[n] != of[other] && swap_gains(n, other)) better = 1
-    }
+    for (n = 0; n < nodes; n++) if (!is_master[n] && rotate(n, n, 0, 1)) { better = 1; split("", changes) }
   } while (better)
   for (n = 0; n < nodes; n++) if (!is_master[n] && !replicates(n)) run(n, "cluster replicate " self[of[n]])
   finish_planned()
@@ -68,11 +66,28 @@ function nearness(a, b, on_one_machine, in_one_zone) {
   return zone[a] != "" && zone[a] == zone[b] ? in_one_zone : 0
 }
 
-# Swaps the masters of two replicas if that reduces the cost.
-function swap_gains(a, b,  before, kept) {
-  before = cost(a, of[a]) + cost(b, of[b])
-  kept = of[a]; of[a] = of[b]; of[b] = kept
-  if (cost(a, of[a]) + cost(b, of[b]) < before) return 1
-  kept = of[a]; of[a] = of[b]; of[b] = kept
-  return 0
+# Looks for replicas of different masters that cost less if each takes the place of the next, and the last that of the first,
+# and moves them. Swaps of two are not enough: three shards on three machines may need all three to give way. `n` is the last
+# of `count` replicas so far, and `sum` what their moves change. Every such ring has a start from which the sum stays negative.
+function rotate(first, n, sum, count,  own, other, found) {
+  if (count > 1 && sum + change(n, first) < 0) { of[n] = of[first]; return 1 }
+  # The search grows exponentially.
+  if (count == (nodes > 18 ? 3 : masters)) return 0
+  own = of[n]; in_ring[own] = 1
+  for (other = 0; other < nodes && !found; other++) {
+    if (is_master[other] || in_ring[of[other]] || sum + change(n, other) >= 0) continue
+    next_master[n] = of[other]
+    found = rotate(first, other, sum + change(n, other), count + 1)
+  }
+  in_ring[own] = 0
+  if (found) of[n] = next_master[n]
+  return found
+}
+
+# How the cost of a shard changes if replica n takes the place of its replica `other`.
+function change(n, other) {
+  if (!((n, other) in changes)) {
+    changes[n, other] = cost(n, of[other]) - nearness(n, other, 100, 10) - cost(other, of[other])
+  }
+  return changes[n, other]
 }

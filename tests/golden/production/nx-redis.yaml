@@ -366,8 +366,8 @@ CronJob nx-broker/nx-redis-restore (not in staging):
     timeZone: Etc/UTC
 Job nx-broker/nx-redis-cluster-init:
   spec.template.metadata.annotations.checksum/files:
-    staging: ffac76ad2402d7aafd81d85320b99d35d972f46474aa371ed2a7735ce2a8c139
-    other: fe648cc6a13b469107dccbbce8a1c097ee6bfd38de2330dceac461397fcf7eb0
+    staging: 7c073c0c56481ab39b546efcc84d0bdf43da56b3e436b200382a8a20a2d956c3
+    other: 5fa261dd27ea905900eeb58fe6209086576445304f8a0779f8ec7f4c18437879
 PersistentVolumeClaim nx-broker/data-nx-redis-3 (not in staging):
   apiVersion: v1
   kind: PersistentVolumeClaim

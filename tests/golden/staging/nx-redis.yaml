@@ -14,13 +14,13 @@ ConfigMap nx-broker/nx-redis:
     min-replicas-to-write: |
       0
     node.sh: components/redis/node/node.sh f181037e38ec
-    placement.awk: components/redis/plan/placement.awk 463d51645657
+    placement.awk: components/redis/plan/placement.awk a9e6fc8a1e7f
     plan-cluster.awk: components/redis/plan/plan-cluster.awk 106b5b1972da
     ready.sh: components/redis/node/ready.sh a7b52c6ab633
     rejoin.sh: components/redis/node/rejoin.sh 1dcb37329db5
     replicas-per-master: |
       0
-    spread.sh: components/redis/node/spread.sh caeef497d8eb
+    spread.sh: components/redis/node/spread.sh 2b864e9ef928
     start.sh: components/redis/node/start.sh d8ff326a8968
     stop.sh: components/redis/node/stop.sh aec292868701
     take-over.sh: components/redis/admin/take-over.sh 5cf593ae55c8
@@ -50,7 +50,7 @@ Job nx-broker/nx-redis-cluster-init:
     template:
       metadata:
         annotations:
-          checksum/files: ffac76ad2402d7aafd81d85320b99d35d972f46474aa371ed2a7735ce2a8c139
+          checksum/files: 7c073c0c56481ab39b546efcc84d0bdf43da56b3e436b200382a8a20a2d956c3
           checksum/password: cf7bbce50b2a00d9113022c623202627e3eb5133df590111e329dbbf0832f616
         labels:
           app.kubernetes.io/managed-by: pulumi

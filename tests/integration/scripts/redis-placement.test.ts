@@ -144,3 +144,33 @@ describe("masters", () => {
     );
   });
 });
+
+test.each(["aabbcc", "aaabbbccc", "aaabbccdd"])(
+  "shards and masters end up apart from any order of the machines %s",
+  (all) => {
+    const orders = fc.shuffledSubarray([...all], { minLength: all.length });
+    const separate = (machines: readonly string[]) => {
+      const masters = [0, 1, 2];
+      /** -1 for a replica that was reset. */
+      const shards = machines.map((_, n) => n % 3);
+      for (let steps = 0; ; steps++) {
+        expect(steps).toBeLessThan(20);
+        const nodes = shards.map((shard, n) =>
+          node(n, {
+            machine: machines[n],
+            ...(masters.includes(n) ? { slots: thirds[shard] } : shard >= 0 && { master: `id${masters[shard]}` }),
+          }),
+        );
+        const [step, n, , , master = ""] = plan(3, all.length / 3 - 1, nodes)
+          .join()
+          .split(" ");
+        if (step === "done") break;
+        if (step === "promote") masters[shards[Number(n)] ?? 0] = Number(n);
+        else shards[Number(n)] = masters.findIndex((each) => `id${each}` === master);
+      }
+      expect(new Set(masters.map((n) => machines[n])).size).toBe(3);
+      expect(new Set(shards.map((shard, n) => `${shard} ${machines[n]}`)).size).toBe(all.length);
+    };
+    fc.assert(fc.property(orders, separate), { numRuns: 30, seed: 1, endOnFailure: true });
+  },
+);

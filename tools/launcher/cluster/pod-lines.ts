@@ -48,8 +48,8 @@ export function podLines(
   });
 }
 
-/** The probes that make a pod unready fail shortly before its condition changes. */
-const PROBE_LEAD_MS = 60_000;
+/** The probes that make a pod unready fail before its condition changes, and the kubelet may report only one in five minutes. */
+const PROBE_LEAD_MS = 300_000;
 
 function currentWarnings({ metadata, spec, status }: Pod, events: readonly FailedProbe[]): string[] {
   const unreadySince = status.conditions?.find(({ type }) => type === "Ready")?.lastTransitionTime;

@@ -76,6 +76,12 @@ describe("a single point of failure", () => {
     );
   });
 
+  test.each(["nx-postgresql-pooler", "nx-postgresql-pooler-session"])("can be the node with all pods of %s", (name) => {
+    expect(report([a, b, c], postgresql("abc"), pods(`${name}-6c94`, "bb"))).toContain(
+      `b: it has all pods of ${name},`,
+    );
+  });
+
   test("can be a zone", () => {
     expect(report([a, b, c, node("d", "a")], postgresql("abd"))).toMatch(/^zone +critical +a: .*PostgreSQL.*failing$/s);
   });

@@ -107,7 +107,7 @@ function risks(store: Store, nodes: readonly V1Node[], kind: "node" | "zone", up
 }
 
 /** Deployments of which PostgreSQL needs one pod, for its failover or its clients. */
-const helpers = /^(cnpg-controller-manager|barman-cloud|nx-postgresql-watchdog|nx-pgbouncer)-\w+-\w+$/;
+const helpers = /^(cnpg-controller-manager|barman-cloud|nx-postgresql-watchdog|.+-pooler(?:-session)?)-\w+-\w+$/;
 
 /** The nodes with all pods of such a Deployment. A single pod that can move is left out: it is replaced in about a minute. */
 function helperRisks(pods: readonly Pod[], nodes: readonly V1Node[], kubectl: string) {

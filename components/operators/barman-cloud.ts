@@ -1,11 +1,12 @@
 import type { NodePool, OperatorsSettings } from "../settings/index.ts";
 import { barmanCloud } from "./endpoints.ts";
 import type { ManifestObject } from "./manifest.ts";
-import { deployment, labeled } from "./transform.ts";
+import { deployment, disruptionBudget, labeled } from "./transform.ts";
 
 export interface BarmanCloudArgs {
   readonly manifest: readonly ManifestObject[];
   readonly settings: OperatorsSettings["barmanCloud"];
+  readonly replicas: number;
   readonly image: string;
   readonly sidecarImage: string;
   readonly pool: NodePool;
@@ -16,25 +17,38 @@ export interface BarmanCloudArgs {
 const grpc = { tcpSocket: { port: barmanCloud.ports.grpc } };
 
 /**
- * The objects of the Barman Cloud plugin. There is one pod: only the leader serves, so that others would never be ready.
+ * The Service without a cluster IP. The operator's gRPC client then knows all pods, and takes the first that answers; a cluster IP
+ * would lead it to a lost node until Kubernetes notices.
+ */
+const headless = (service: ManifestObject): ManifestObject => ({
+  ...service,
+  spec: { ...(service["spec"] as object), clusterIP: "None" },
+});
+
+/**
+ * The objects of the Barman Cloud plugin. The operator begins no failover unless the plugin answers.
  * The manifest's Secret only names the sidecar's image, which is a plain variable here. Its certificates are
  * cert-manager's unless they come from files.
  */
 export function barmanCloudObjects(args: BarmanCloudArgs): readonly ManifestObject[] {
-  const { manifest, settings, certificates } = args;
+  const { manifest, settings, replicas, certificates } = args;
   return manifest
     .filter(({ apiVersion, kind }) => !(kind === "Namespace" || (apiVersion === "v1" && kind === "Secret")))
     .filter(({ apiVersion }) => certificates === undefined || !apiVersion.startsWith("cert-manager.io/"))
+    .map((object) => (object.kind === "Service" ? headless(object) : object))
+    .flatMap((object) => (object.kind === "Deployment" && replicas > 1 ? [object, disruptionBudget(object)] : [object]))
     .map((object) =>
       object.kind === "Deployment"
         ? deployment(object, {
             image: args.image,
-            replicas: 1,
+            replicas,
+            // With an election only the leader serves. The plugin keeps no state, and retries conflicting updates of its Roles.
+            moreArgs: ["--leader-elect=false"],
+            strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } },
             resources: settings.resources,
             pool: args.pool,
             env: { SIDECAR_IMAGE: args.sidecarImage },
             container: {
-              // The next pod serves when the last one's lease has ended, after 15 seconds.
               startupProbe: { ...grpc, periodSeconds: 2, failureThreshold: 60 },
               readinessProbe: { ...grpc, periodSeconds: 10 },
               livenessProbe: { httpGet: { path: "/healthz", port: 8081 }, periodSeconds: 10 },

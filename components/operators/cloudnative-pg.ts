@@ -46,6 +46,8 @@ export function cloudNativePgObjects({
             pool,
             // The instances get their instance manager from this image.
             env: { OPERATOR_IMAGE_NAME: image },
+            // If the leader is lost with the primary, the failover waits for its lease: 15 s by default.
+            ...(settings.replicas > 1 && { moreArgs: ["--leader-lease-duration=10", "--leader-renew-deadline=8"] }),
             scratch: "256Mi",
           })
         : object,

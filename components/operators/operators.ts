@@ -64,6 +64,7 @@ export class Operators extends pulumi.ComponentResource {
           barmanCloudObjects({
             manifest: manifests.barmanCloud,
             settings: settings.barmanCloud,
+            replicas: settings.cloudNativePg.replicas,
             image: image(images.barmanCloud),
             sidecarImage: image(images.barmanCloudSidecar),
             pool,

@@ -16,6 +16,10 @@ export interface OperatorPodArgs {
   readonly env: Readonly<Record<string, string>>;
   /** New values of arguments `--NAME=VALUE` that the manifest has, made of the old ones. */
   readonly args?: Readonly<Record<string, (value: string) => string>>;
+  /** Arguments after those of the manifest, which they override. */
+  readonly moreArgs?: readonly string[];
+  /** @default that of the manifest */
+  readonly strategy?: Fields;
   /** Fields of the container that the manifest lacks or has too small, such as probes. */
   readonly container?: Fields;
   /** Size limit of every emptyDir. */
@@ -87,6 +91,7 @@ export function deployment(object: ManifestObject, args: OperatorPodArgs): Manif
     spec: {
       ...spec,
       replicas: args.replicas,
+      ...(args.strategy && { strategy: args.strategy }),
       template: {
         metadata: {
           ...template.metadata,
@@ -136,7 +141,9 @@ function operatorContainer(container: Container, args: OperatorPodArgs): Contain
   return {
     ...container,
     ...args.container,
-    ...(args.args && { args: withValues(container.args ?? [], args.args) }),
+    ...((args.args ?? args.moreArgs) && {
+      args: [...withValues(container.args ?? [], args.args ?? {}), ...(args.moreArgs ?? [])],
+    }),
     image: args.image,
     imagePullPolicy: "IfNotPresent",
     env: assigned(env, args.env),
@@ -189,6 +196,6 @@ export function disruptionBudget({ metadata, ...object }: ManifestObject): Manif
     apiVersion: "policy/v1",
     kind: "PodDisruptionBudget",
     metadata: { name: metadata.name, ...(metadata.namespace !== undefined && { namespace: metadata.namespace }) },
-    spec: { maxUnavailable: 1, selector },
+    spec: { maxUnavailable: 1, unhealthyPodEvictionPolicy: "AlwaysAllow", selector },
   };
 }

@@ -147,7 +147,7 @@ export const operators = z
           .default("cnpg-controller-manager"),
         replicas: count(1, 5)
           .describe(
-            "Number of operator pods. One is the leader; all serve the webhooks that changes to a Cluster require",
+            "Number of pods of the operator, and of the Barman Cloud plugin. One operator is the leader; all serve the webhooks that changes to a Cluster require",
           )
           .default(2),
         resources: resources(

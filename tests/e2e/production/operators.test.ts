@@ -37,7 +37,7 @@ describe("without a pod of the Barman Cloud plugin", () => {
     await kubectl(["scale", ...plugin, "--replicas=0"]);
   });
   afterAll(async () => {
-    await kubectl(["scale", ...plugin, "--replicas=1"]);
+    await kubectl(["scale", ...plugin, "--replicas=2"]);
     await kubectl(["rollout", "status", ...plugin, "--timeout=180s"]);
   });
 
@@ -45,7 +45,7 @@ describe("without a pod of the Barman Cloud plugin", () => {
     await eventually(async () => {
       expect(await status()).toContain("no failover: CloudNativePG replaces no server of PostgreSQL");
     });
-    await kubectl(["scale", ...plugin, "--replicas=1"]);
+    await kubectl(["scale", ...plugin, "--replicas=2"]);
     await eventually(
       async () => {
         expect(await status()).not.toContain("no failover");

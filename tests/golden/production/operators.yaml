@@ -223,12 +223,15 @@ Deployment cnpg-system/barman-cloud (not in staging):
     name: barman-cloud
     namespace: cnpg-system
   spec:
-    replicas: 1
+    replicas: 2
     selector:
       matchLabels:
         app: barman-cloud
     strategy:
-      type: Recreate
+      rollingUpdate:
+        maxSurge: 0
+        maxUnavailable: 1
+      type: RollingUpdate
     template:
       metadata:
         labels:
@@ -240,6 +243,7 @@ Deployment cnpg-system/barman-cloud (not in staging):
           - args:
               - operator
               - --leader-elect
+              - --leader-elect=false
             env:
               - name: SIDECAR_IMAGE
                 value: ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.14.0
@@ -340,6 +344,8 @@ Deployment cnpg-system/cnpg-controller-manager (not in staging):
           - args:
               - controller
               - --leader-elect
+              - --leader-lease-duration=10
+              - --leader-renew-deadline=8
             command:
               - /manager
             env:
@@ -430,6 +436,21 @@ Deployment cnpg-system/cnpg-controller-manager (not in staging):
             secret:
               optional: true
               secretName: cnpg-webhook-cert
+PodDisruptionBudget cnpg-system/barman-cloud (not in staging):
+  apiVersion: policy/v1
+  kind: PodDisruptionBudget
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/part-of: bana-data-layer
+    name: barman-cloud
+    namespace: cnpg-system
+  spec:
+    maxUnavailable: 1
+    selector:
+      matchLabels:
+        app: barman-cloud
+    unhealthyPodEvictionPolicy: AlwaysAllow
 PodDisruptionBudget cnpg-system/cnpg-controller-manager (not in staging):
   apiVersion: policy/v1
   kind: PodDisruptionBudget
@@ -444,6 +465,7 @@ PodDisruptionBudget cnpg-system/cnpg-controller-manager (not in staging):
     selector:
       matchLabels:
         app.kubernetes.io/name: cloudnative-pg
+    unhealthyPodEvictionPolicy: AlwaysAllow
 RoleBinding cnpg-system/cnpg-manager-cnpg-system (not in staging):
   apiVersion: rbac.authorization.k8s.io/v1
   kind: RoleBinding
@@ -511,6 +533,7 @@ Service cnpg-system/barman-cloud (not in staging):
     name: barman-cloud
     namespace: cnpg-system
   spec:
+    clusterIP: None
     ports:
       - port: 9090
         protocol: TCP

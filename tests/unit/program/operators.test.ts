@@ -277,6 +277,7 @@ describe("the Barman Cloud plugin's objects", () => {
   const manifest = parseManifest(readFileSync(fixture("barman-cloud.yaml"), "utf8"));
   const objectsWith = (certificates?: string) =>
     barmanCloudObjects({
+      replicas: 2,
       manifest,
       settings: settingsWith({}).operators.barmanCloud,
       image: "plugin:1",

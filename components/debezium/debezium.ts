@@ -99,8 +99,9 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
         spec: {
           replicas: settings.workers,
           selector: { matchLabels: debezium.pods },
-          // With RollingUpdate, workers would share the connector while one of them still has the old passwords.
-          strategy: { type: "Recreate" },
+          // Stops all workers at once, so that none keeps the connector with old passwords. Recreate would then wait for a pod on a
+          // lost node, and start none.
+          strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 0, maxUnavailable: "100%" } },
           progressDeadlineSeconds: 1800,
           template: restrictedPod(
             workerPod({

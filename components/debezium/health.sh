@@ -73,7 +73,9 @@ mark() {
 
 # Seconds since the last progress, or since the pod's first probe.
 silence() {
-  echo $(($(date +%s) - $(sed -n 1p "$progress" 2>/dev/null || date +%s)))
+  # Before the clock is read: a probe may write a later time in between.
+  last=$(sed -n 1p "$progress" 2>/dev/null || date +%s)
+  echo $(($(date +%s) - last))
 }
 
 # Whether nothing got through for too long. A new pod has the same time to begin: the rollout that may fix the connector
@@ -125,7 +127,8 @@ logged() {
   sed -n -e 's/^Caused by: //p' -e '/^[a-z][A-Za-z0-9.$]*: /p' -e '/ ERROR /p' "$problems" 2>/dev/null | tail -n 1
 }
 
-unexplained="the connector runs, and its log has no error. If it does not read a large table, restart it:\
+unexplained="the connector runs, and its log has no error. It waits while PostgreSQL or Kafka has a problem.\
+ If they have none and it does not read a large table, restart it:\
  $(request POST 'restart?includeTasks=true')"
 
 # report REASON: on one line, since when nothing got through, why, and how often the connector was restarted.

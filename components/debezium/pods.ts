@@ -4,7 +4,14 @@ import { parseQuantity } from "../settings/quantity.ts";
 import { portName } from "../contract/endpoint.ts";
 import type { KafkaStore, PostgresqlStore } from "../contract/stores.ts";
 import { fill } from "../kubernetes/config-files.ts";
-import { configFiles, scratch, secretFiles, type JobPodArgs, type PodArgs } from "../kubernetes/pod.ts";
+import {
+  configFiles,
+  leavingLostNodes,
+  scratch,
+  secretFiles,
+  type JobPodArgs,
+  type PodArgs,
+} from "../kubernetes/pod.ts";
 import { capture } from "./capture/pods.ts";
 import { debezium, registration } from "./endpoint.ts";
 
@@ -139,7 +146,7 @@ export function workerPod({ settings, image, pool, kafkaSecret, postgresql, chec
   return {
     labels: debezium.pods,
     checksums,
-    pool,
+    pool: { ...pool, tolerations: [...pool.tolerations, ...leavingLostNodes(pool.tolerations)] },
     spread: debezium.pods,
     uid,
     gracePeriod: 60,

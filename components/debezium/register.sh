@@ -8,7 +8,8 @@ set -eu
 ask() {
   method=$1 path=$2
   shift 2
-  curl --silent --max-time 30 --request "$method" --write-out '\n%{http_code}\n' "$@" "$WORKER$path" || true
+  # The Service also has workers that are not ready, such as one on a lost node.
+  curl --silent --connect-timeout 3 --max-time 30 --request "$method" --write-out '\n%{http_code}\n' "$@" "$WORKER$path" || true
 }
 
 until [ "$(ask GET / | tail -n 1)" = 200 ]; do

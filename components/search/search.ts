@@ -90,8 +90,9 @@ export class Search extends pulumi.ComponentResource {
         spec: {
           replicas: 2,
           selector: { matchLabels: searchWorkers.pods },
-          // With RollingUpdate, a worker with the former declaration could take over from one with the new, and build it again.
-          strategy: { type: "Recreate" },
+          // Stops all workers at once: one with the former declaration could take over from one with the new, and build it again.
+          // Recreate would wait for a pod on a lost node, and start none.
+          strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 0, maxUnavailable: "100%" } },
           template: restrictedPod(pod),
         },
       },

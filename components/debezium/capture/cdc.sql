@@ -33,6 +33,9 @@ select format('create role %I', :'cdc_user')
  where not exists (select from pg_roles where rolname = :'cdc_user')
 \gexec
 alter role :"cdc_user" login replication connection limit -1 valid until 'infinity' password :'cdc_password';
+-- While a replica is away, PostgreSQL would warn of its inactive slot at every commit, in its log and to Debezium.
+alter role :"cdc_user" set log_min_messages = error;
+alter role :"cdc_user" set client_min_messages = error;
 
 -- The heartbeat lets the slot advance while only other databases and tables are written to; signals request snapshots.
 create schema if not exists debezium;

@@ -42,6 +42,15 @@ ConfigMap nx-search/nx-debezium:
       consumer.sasl.mechanism=SCRAM-SHA-512
       consumer.sasl.jaas.config=${secret:/credentials/kafka:sasl.jaas.config}
 
+      # A broker on a lost node refuses no connection. By default each of the worker's many clients would wait 10 s for it, and then up to
+      # 30 s, before it tries another one.
+      socket.connection.setup.timeout.ms=2000
+      socket.connection.setup.timeout.max.ms=10000
+      admin.socket.connection.setup.timeout.ms=2000
+      admin.socket.connection.setup.timeout.max.ms=10000
+      producer.socket.connection.setup.timeout.ms=2000
+      producer.socket.connection.setup.timeout.max.ms=10000
+
       # No change is lost or reordered while brokers restart.
       producer.acks=all
       producer.enable.idempotence=true
@@ -105,6 +114,15 @@ ConfigMap nx-search/nx-debezium:
       consumer.security.protocol=SASL_PLAINTEXT
       consumer.sasl.mechanism=SCRAM-SHA-512
       consumer.sasl.jaas.config=${secret:/credentials/kafka:sasl.jaas.config}
+
+      # A broker on a lost node refuses no connection. By default each of the worker's many clients would wait 10 s for it, and then up to
+      # 30 s, before it tries another one.
+      socket.connection.setup.timeout.ms=2000
+      socket.connection.setup.timeout.max.ms=10000
+      admin.socket.connection.setup.timeout.ms=2000
+      admin.socket.connection.setup.timeout.max.ms=10000
+      producer.socket.connection.setup.timeout.ms=2000
+      producer.socket.connection.setup.timeout.max.ms=10000
 
       # No change is lost or reordered while brokers restart.
       producer.acks=all
@@ -201,8 +219,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: bcd059c5a13f06182e0c15a162fc938da7b7db0bec6289bd56e0a768c8340737
-    other: 172c29f1e2a27c37dc5b6b12231df5515c6a60357411507760eaf14e4ace3a45
+    production: 5e513c79af2fdb28ddfd2322da3c87dc09844349aac850f0adc11cdb177d316e
+    other: 7023fae67e3bcd4baeea5e056bb601af58e700db22fc7420868ad31fa19cd987
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m

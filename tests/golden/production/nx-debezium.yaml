@@ -42,6 +42,15 @@ ConfigMap nx-search/nx-debezium:
       consumer.sasl.mechanism=SCRAM-SHA-512
       consumer.sasl.jaas.config=${secret:/credentials/kafka:sasl.jaas.config}
 
+      # A broker on a lost node refuses no connection. By default each of the worker's many clients would wait 10 s for it, and then up to
+      # 30 s, before it tries another one.
+      socket.connection.setup.timeout.ms=2000
+      socket.connection.setup.timeout.max.ms=10000
+      admin.socket.connection.setup.timeout.ms=2000
+      admin.socket.connection.setup.timeout.max.ms=10000
+      producer.socket.connection.setup.timeout.ms=2000
+      producer.socket.connection.setup.timeout.max.ms=10000
+
       # No change is lost or reordered while brokers restart.
       producer.acks=all
       producer.enable.idempotence=true
@@ -106,6 +115,15 @@ ConfigMap nx-search/nx-debezium:
       consumer.sasl.mechanism=SCRAM-SHA-512
       consumer.sasl.jaas.config=${secret:/credentials/kafka:sasl.jaas.config}
 
+      # A broker on a lost node refuses no connection. By default each of the worker's many clients would wait 10 s for it, and then up to
+      # 30 s, before it tries another one.
+      socket.connection.setup.timeout.ms=2000
+      socket.connection.setup.timeout.max.ms=10000
+      admin.socket.connection.setup.timeout.ms=2000
+      admin.socket.connection.setup.timeout.max.ms=10000
+      producer.socket.connection.setup.timeout.ms=2000
+      producer.socket.connection.setup.timeout.max.ms=10000
+
       # No change is lost or reordered while brokers restart.
       producer.acks=all
       producer.enable.idempotence=true
@@ -133,8 +151,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: 172c29f1e2a27c37dc5b6b12231df5515c6a60357411507760eaf14e4ace3a45
-    other: bcd059c5a13f06182e0c15a162fc938da7b7db0bec6289bd56e0a768c8340737
+    staging: 7023fae67e3bcd4baeea5e056bb601af58e700db22fc7420868ad31fa19cd987
+    other: 5e513c79af2fdb28ddfd2322da3c87dc09844349aac850f0adc11cdb177d316e
 Job nx-persistent/nx-postgresql-cdc-init:
   spec.template.metadata.annotations.checksum/primary-server:
     staging: nx-postgresql-primary

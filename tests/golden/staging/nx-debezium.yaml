@@ -1,7 +1,7 @@
 ConfigMap nx-persistent/nx-postgresql-cdc-init:
   apiVersion: v1
   data:
-    cdc.sql: components/debezium/capture/cdc.sql 67ee4e9c6c40
+    cdc.sql: components/debezium/capture/cdc.sql 2d4f09ab2c99
     declaration.sql: components/debezium/capture/declaration.sql 7a440e53723c
     heartbeat.sql: components/debezium/capture/heartbeat.sql 1c747eb1b1f4
     init.sh: components/debezium/capture/init.sh ed41f7f55cdc
@@ -63,6 +63,15 @@ ConfigMap nx-search/nx-debezium:
       consumer.sasl.mechanism=SCRAM-SHA-512
       consumer.sasl.jaas.config=${secret:/credentials/kafka:sasl.jaas.config}
 
+      # A broker on a lost node refuses no connection. By default each of the worker's many clients would wait 10 s for it, and then up to
+      # 30 s, before it tries another one.
+      socket.connection.setup.timeout.ms=2000
+      socket.connection.setup.timeout.max.ms=10000
+      admin.socket.connection.setup.timeout.ms=2000
+      admin.socket.connection.setup.timeout.max.ms=10000
+      producer.socket.connection.setup.timeout.ms=2000
+      producer.socket.connection.setup.timeout.max.ms=10000
+
       # No change is lost or reordered while brokers restart.
       producer.acks=all
       producer.enable.idempotence=true
@@ -120,11 +129,11 @@ ConfigMap nx-search/nx-debezium:
         "topic.creation.default.replication.factor": "3",
         "topic.creation.default.partitions": "3"
       }
-    health.sh: components/debezium/health.sh 1ce7188d1d7c
+    health.sh: components/debezium/health.sh 905c28a83a64
     log4j.properties: components/debezium/log4j.properties dd072d478879
     probe.sh: components/debezium/probe.sh 32ba2c02086a
     ready.sh: components/debezium/ready.sh 32c4f20cce50
-    register.sh: components/debezium/register.sh 3349db3cd16f
+    register.sh: components/debezium/register.sh dd7ef6cf309f
     restart-failed.sh: components/debezium/restart-failed.sh 6a47cd775ad5
     start.sh: components/debezium/start.sh 6053574fdd84
   kind: ConfigMap
@@ -156,12 +165,15 @@ Deployment nx-search/nx-debezium:
       matchLabels:
         app.kubernetes.io/name: debezium
     strategy:
-      type: Recreate
+      rollingUpdate:
+        maxSurge: 0
+        maxUnavailable: 100%
+      type: RollingUpdate
     template:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 172c29f1e2a27c37dc5b6b12231df5515c6a60357411507760eaf14e4ace3a45
+          checksum/files: 7023fae67e3bcd4baeea5e056bb601af58e700db22fc7420868ad31fa19cd987
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -272,6 +284,15 @@ Deployment nx-search/nx-debezium:
           seccompProfile:
             type: RuntimeDefault
         terminationGracePeriodSeconds: 60
+        tolerations:
+          - effect: NoExecute
+            key: node.kubernetes.io/not-ready
+            operator: Exists
+            tolerationSeconds: 10
+          - effect: NoExecute
+            key: node.kubernetes.io/unreachable
+            operator: Exists
+            tolerationSeconds: 10
         topologySpreadConstraints:
           - labelSelector:
               matchLabels:
@@ -314,7 +335,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: bd4194296d978052cc8d42342a578c0ead560c3f94aab8a21c7ca67623334cfe
+          checksum/files: 091be7761caff06100cc337db95e115afe403b5a8a28d8736c9311eb8e659f5c
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -413,7 +434,7 @@ Job nx-search/nx-debezium-init:
       metadata:
         annotations:
           checksum/connector: 81adaf16d69bb8592fb786889b9a2c6409a5960c1bd7cf1be5fc1d422028f192
-          checksum/script: 76dbb443e9db3051a32d18e1712d86bf39f5a14156b19ea0092b5812611cd865
+          checksum/script: 40c381b84c745ec335952dc69619e2d90bbbc00c907cbcf867180c536591f18a
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: nx-debezium-init

@@ -6,9 +6,9 @@ import type { KafkaStore, PostgresqlStore } from "../contract/stores.ts";
 import { fill } from "../kubernetes/config-files.ts";
 import {
   configFiles,
-  leavingLostNodes,
   scratch,
   secretFiles,
+  withFastEviction,
   type JobPodArgs,
   type PodArgs,
 } from "../kubernetes/pod.ts";
@@ -146,7 +146,7 @@ export function workerPod({ settings, image, pool, kafkaSecret, postgresql, chec
   return {
     labels: debezium.pods,
     checksums,
-    pool: { ...pool, tolerations: [...pool.tolerations, ...leavingLostNodes(pool.tolerations)] },
+    pool: withFastEviction(pool),
     spread: debezium.pods,
     uid,
     gracePeriod: 60,

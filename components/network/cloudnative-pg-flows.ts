@@ -78,7 +78,14 @@ export const cloudNativePgFlows = (settings: CloudNativePgFlowSettings): readonl
     from: watchdog,
     to: apiServer(settings),
     egress: "allow-postgresql-watchdog-to-api-server",
-    reason: "The watchdog deletes the pod of a hung primary during a failover.",
+    reason: "The watchdog deletes the pod of a primary that hangs or whose node is lost.",
+  },
+  {
+    from: watchdog,
+    to: only(database, "postgresql"),
+    egress: "allow-watchdog-to-postgresql",
+    ingress: "allow-from-watchdog",
+    reason: "The watchdog asks the replicas whether they stream, and advances the slot of an absent replica.",
   },
   ...fromOperator(operatorOf(settings)),
   ...(settings.objectStore

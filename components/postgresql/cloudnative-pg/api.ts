@@ -46,6 +46,13 @@ interface Probe {
   readonly failureThreshold: number;
 }
 
+/** Timeouts are in milliseconds. */
+interface IsolationCheck {
+  readonly enabled: true;
+  readonly connectionTimeout: number;
+  readonly requestTimeout: number;
+}
+
 export interface ClusterSpec {
   readonly instances: number;
   readonly imageName: string;
@@ -101,7 +108,10 @@ export interface ClusterSpec {
     readonly renewDeadlineSeconds: number;
     readonly retryPeriodSeconds: number;
   };
-  readonly probes: { readonly liveness: Probe; readonly readiness: Probe };
+  readonly probes: {
+    readonly liveness: Probe & { readonly isolationCheck: IsolationCheck };
+    readonly readiness: Probe;
+  };
   readonly logLevel: "info";
 }
 

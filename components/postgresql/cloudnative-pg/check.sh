@@ -16,7 +16,7 @@ ask() {
   psql --no-psqlrc --quiet --tuples-only --no-align --username=postgres --dbname="${2:-postgres}" --command="$1"
 }
 
-pods="kubectl get pods --namespace nx-persistent --selector cnpg.io/podRole=instance"
+pods="kubectl get pods --namespace nx-persistent --selector cnpg.io/podRole=instance --output wide"
 log="kubectl logs --namespace nx-persistent service/nx-postgresql-primary --container postgres --tail=100"
 
 streaming=$(ask "select count(*) from pg_stat_replication where usename = 'streaming_replica' and state = 'streaming'")
@@ -25,15 +25,23 @@ if [ "$streaming" -lt $((servers - 1)) ]; then
   failover=
   [ "$synchronous" -eq 0 ] || [ $((streaming + synchronous)) -ge "$servers" ] ||
     failover=" Until more do, none takes over from a lost primary."
-  problem "$streaming of $((servers - 1)) replicas stream from the primary.$failover The operator replaces a lost server by itself;" \
-    "if this line stays: $pods"
+  problem "$streaming of $((servers - 1)) replicas stream from the primary.$failover A server comes back when its node does;" \
+    "if the node is lost for good, see docs/production.md, \"Replace a server\". Find it: $pods"
 fi
 
-# The operator names the slot of a replica after its pod. Debezium gets only what all of these have.
+# The operator names the slot of a replica after its pod. Debezium gets only what all of these slots have passed. The watchdog
+# advances those of absent replicas, which resets inactive_since.
 for replica in $(ask "select replace(substr(slot_name, 7), '_', '-') from pg_replication_slots
-                       where slot_name ~ '^_cnpg_' and not active order by 1"); do
-  problem "change events wait for replica $replica, which does not stream. If its pod has run for minutes, it is cut off or hangs:" \
-    "kubectl delete pod --namespace nx-persistent $replica"
+                       where slot_name = any (string_to_array(current_setting('synchronized_standby_slots'), ','))
+                         and inactive_since < now() - interval '30 seconds' and coalesce(restart_lsn < pg_current_wal_lsn(), true)
+                       order by 1"); do
+  if [ "$synchronous" -gt 0 ] && [ "$streaming" -ge "$synchronous" ]; then
+    problem "change events wait for replica $replica, because the watchdog does not advance its slot. See why:" \
+      "kubectl logs --namespace nx-persistent deployment/nx-postgresql-watchdog --tail=20"
+  else
+    problem "change events wait for replica $replica until it streams again or is replaced: without synchronous replicas," \
+      "a failover could take their commits back"
+  fi
 done
 
 waiting=$(ask "select count(*) from pg_stat_activity where wait_event = 'SyncRep' and state_change < now() - interval '10 seconds'")

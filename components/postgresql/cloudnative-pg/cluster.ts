@@ -4,7 +4,7 @@ import { database, roles } from "../names.ts";
 import { specified, vanishedClients } from "../parameters.ts";
 import type { Bootstrap, ClusterSpec, ExternalCluster, Plugin } from "./api.ts";
 import { archiveParameters } from "./backup-store.ts";
-import { namespace, projected, services } from "./names.ts";
+import { namespace, primaryHostOf, projected, services } from "./names.ts";
 
 /** What backups and recovery add to a cluster. */
 export interface ClusterBackup {
@@ -90,7 +90,34 @@ const shutdown = {
  * half of the specification's limit for a failover. A primary that cannot renew its lease in time goes on as long as no
  * other server holds it, so a slow API server does no harm.
  */
-const primaryLease = { leaseDurationSeconds: 6, renewDeadlineSeconds: 4, retryPeriodSeconds: 1 };
+export const primaryLease = { leaseDurationSeconds: 6, renewDeadlineSeconds: 4, retryPeriodSeconds: 1 };
+
+/** Fails on a primary that reaches neither the API server nor all of its replicas, and the kubelet stops it. */
+const liveness = {
+  periodSeconds: 3,
+  timeoutSeconds: 10,
+  failureThreshold: 4,
+  isolationCheck: { enabled: true, connectionTimeout: 2000, requestTimeout: 2000 },
+} as const;
+
+/** Seconds until a primary that is cut off shuts down: the probes, the last one's timeouts, and the smart shutdown. */
+export const isolatedSeconds = liveness.periodSeconds * liveness.failureThreshold + 3 + shutdown.smartShutdownTimeout;
+
+/** The annotation that makes started.sh the servers' startup probe: a `Cluster` has no field for a probe's command. */
+export function startupProbePatch(cluster: string): Readonly<Record<string, string>> {
+  const probe = {
+    // The operator merges the patched pod into its own, which would keep this handler.
+    httpGet: null,
+    exec: { command: ["sh", `${projected}/started.sh`, primaryHostOf(cluster), "300"] },
+    periodSeconds: 5,
+    timeoutSeconds: 10,
+    // It also fails while a server is fenced, rewinds or replays WAL, none of which a restart may interrupt.
+    failureThreshold: 1_000_000,
+  };
+  return {
+    "cnpg.io/podPatch": JSON.stringify([{ op: "replace", path: "/spec/containers/0/startupProbe", value: probe }]),
+  };
+}
 
 /** The `Cluster`: one primary, and replicas that can replace it. */
 export function clusterSpec(args: ClusterArgs): ClusterSpec {
@@ -162,7 +189,7 @@ export function clusterSpec(args: ClusterArgs): ClusterSpec {
     ...shutdown,
     primaryLease,
     probes: {
-      liveness: { periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 3 },
+      liveness,
       readiness: { periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 3 },
     },
     logLevel: "info",

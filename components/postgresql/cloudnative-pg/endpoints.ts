@@ -55,7 +55,7 @@ export const storeCheck = {
   ports: {},
 } as const satisfies Endpoint;
 
-/** Replaces a primary that hangs; only a client of the API server. */
+/** Handles failed servers; only a client. */
 export const watchdog = {
   namespace,
   pods: { "app.kubernetes.io/name": "nx-postgresql-watchdog" },

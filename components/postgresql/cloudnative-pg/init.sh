@@ -26,5 +26,7 @@ await() {
 
 await superuser
 await app
+# The watchdog reads the state of replication with this role, which can copy all data anyway.
+as superuser psql --no-psqlrc --quiet --command='grant pg_read_all_stats to streaming_replica'
 echo 'alter role :"app" createdb' | as superuser psql --no-psqlrc --quiet --tuples-only --output=/dev/null --set=ON_ERROR_STOP=1 \
   --set=app="$(cat "$CREDENTIALS/app/username")" --file=- --file="$here/ownership.sql"

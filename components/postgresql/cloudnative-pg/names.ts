@@ -16,6 +16,9 @@ export const services = {
 export const poolersOf = (cluster: string) =>
   ({ transaction: `${cluster}-pooler`, session: `${cluster}-pooler-session` }) as const;
 
+/** The operator's own Service for a cluster's primary, as pods of the namespace name it. */
+export const primaryHostOf = (cluster: string) => `${cluster}-rw`;
+
 /** Port of all Services, and of the pods. */
 export const port = 5432;
 

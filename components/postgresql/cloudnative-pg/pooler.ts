@@ -1,5 +1,6 @@
 import { poolerConnections, type NodePool, type PgBouncerSettings } from "../../settings/index.ts";
 import { commonLabels } from "../../contract/names.ts";
+import { leavingLostNodes } from "../../kubernetes/pod.ts";
 import type { PoolerSpec } from "./api.ts";
 import { pooler } from "./endpoints.ts";
 
@@ -88,7 +89,7 @@ export function poolerSpec(args: PoolerArgs): PoolerSpec {
         enableServiceLinks: false,
         terminationGracePeriodSeconds: 90,
         ...(Object.keys(pool.nodeSelector).length > 0 && { nodeSelector: pool.nodeSelector }),
-        ...(pool.tolerations.length > 0 && { tolerations: pool.tolerations }),
+        tolerations: [...pool.tolerations, ...leavingLostNodes(pool.tolerations)],
         topologySpreadConstraints: ["kubernetes.io/hostname", "topology.kubernetes.io/zone"].map((topologyKey) => ({
           maxSkew: 1,
           topologyKey,

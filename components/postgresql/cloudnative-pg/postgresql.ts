@@ -17,7 +17,7 @@ import { timezone } from "../parameters.ts";
 import type { ClusterSpec, DatabaseSpec, PoolerSpec } from "./api.ts";
 import { primaryUpdateMethod, virtualHostedFile } from "./backup-store.ts";
 import { Backups, type BackupsArgs } from "./backups.ts";
-import { clusterSpec } from "./cluster.ts";
+import { clusterSpec, startupProbePatch } from "./cluster.ts";
 import { hibernation, plannedClusters, type PlannedCluster } from "./clusters.ts";
 import { connectionsOf } from "./connections.ts";
 import { databaseSpec } from "./database.ts";
@@ -30,7 +30,7 @@ import { poolerSpec } from "./pooler.ts";
 import { clusterBackup } from "./recovery.ts";
 import { settling } from "./settled.ts";
 import { mayHaveData, type LiveClusters } from "./state.ts";
-import { Watchdog } from "./watchdog.ts";
+import { Watchdog } from "./watchdog/watchdog.ts";
 
 /** ConfigMap with the scripts that run in the operator's pods. */
 const scriptsName = "nx-postgresql-scripts";
@@ -47,7 +47,7 @@ export interface PostgresqlOnCloudNativePgArgs {
   readonly pooler: { readonly settings: PgBouncerSettings; readonly image: string };
   /** Image with the PostgreSQL clients, for the init Job. */
   readonly clientImage: string;
-  /** Image with Python 3, for the watchdog. */
+  /** Image with Python 3 and psycopg2, for the watchdog. */
   readonly pythonImage: string;
   readonly pools: { readonly stateful: NodePool; readonly default: NodePool };
   readonly storageClass: string;
@@ -104,6 +104,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
 
     const checks = readFiles(import.meta.dirname, [
       "check.sh",
+      "started.sh",
       "check-pooler.sh",
       "archive-problems.sql",
       virtualHostedFile,
@@ -134,7 +135,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     };
     const running = planned.filter(({ isStopped }) => !isStopped).map((plan) => make(plan, first));
     // Waits for no cluster: an update may be waiting for one whose primary hangs.
-    new Watchdog({ image: args.pythonImage, pool: pools.default }, own);
+    new Watchdog({ cluster: settings.active, image: args.pythonImage, pool: pools.default }, own);
     const declared = running.map(({ plan, cluster, ready }) => ({
       plan,
       database: this.#database(plan, cluster, ready),
@@ -203,7 +204,11 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     const cluster = operatorObject<ClusterSpec>("Cluster", name, spec, {
       parent: this,
       dependsOn: [...dependsOn],
-      annotations: { [hibernation]: isStopped ? "on" : "off", ...(archives && backups.clusterAnnotations) },
+      annotations: {
+        [hibernation]: isStopped ? "on" : "off",
+        ...startupProbePatch(name),
+        ...(archives && backups.clusterAnnotations),
+      },
       // Stopping it was the first of two steps: the next update may delete it.
       protect: args.protect && !isStopped && isKept,
       // Where the data came from matters only until it is there.

@@ -32,6 +32,7 @@ const specified: Specified = [
   ],
   [["commerce", "ledger"], { internet: [443] }],
   [["pooler", "init", "cdc-init"], { primary: [5432] }],
+  [["nx-postgresql-watchdog"], { primary: [5432], replica: [5432] }],
   [instances, { primary: [5432, 8000], replica: [5432, 8000] }],
   [["cloudnative-pg"], { primary: [5432, 8000], replica: [5432, 8000], "barman-cloud": [9090] }],
   [["redis"], { redis: [6379, 16379] }],

@@ -3,7 +3,7 @@ import { problemsOf } from "../../../tools/launcher/cluster/store-checks.ts";
 import { type ChangeEvent, removeApplication, type Running, startApplication } from "../support/cdc.ts";
 import { removeClients, startClients } from "../support/clients.ts";
 import { eventually } from "../support/eventually.ts";
-import type { Named } from "../support/kubernetes.ts";
+import { isReady, type Named } from "../support/kubernetes.ts";
 import { hosts, type Login, passwordOf } from "../support/postgresql.ts";
 import { session } from "../support/session.ts";
 import { outputs } from "../support/stack.ts";
@@ -63,6 +63,11 @@ test("status names a former primary that has only its own, stale slot of Debeziu
     expect(await sqlIn(former, slots)).toBe("f");
     expect(await problems()).toContain(`${former.name} has no usable copy of Debezium's slot`);
   }, repaired);
+});
+
+test("it is not ready, so that the operator does not switch over to it", async () => {
+  const unready = (await serverPods()).filter((pod) => !isReady(pod));
+  expect(unready.map(({ metadata }) => metadata.name)).toEqual([former.name]);
 });
 
 test("the former primary drops that slot and gets a copy", async () => {

@@ -165,6 +165,9 @@ NetworkPolicy nx-persistent/allow-from-search:
   "[1]":
     staging: from all pods in nx-search on TCP 5432
     other: from app.kubernetes.io/name=debezium in nx-search on TCP 5432
+NetworkPolicy nx-persistent/allow-from-watchdog (not in staging):
+  - Ingress of app.kubernetes.io/component=database,app.kubernetes.io/name=postgresql
+  - from app.kubernetes.io/name=nx-postgresql-watchdog in nx-persistent on TCP 5432
 NetworkPolicy nx-persistent/allow-init-to-primary (not in staging):
   - Egress of app.kubernetes.io/name=postgresql-init
   - to cnpg.io/instanceRole=primary,cnpg.io/podRole=instance in nx-persistent on TCP 5432
@@ -213,6 +216,9 @@ NetworkPolicy nx-persistent/allow-postgresql-watchdog-to-api-server (not in stag
 NetworkPolicy nx-persistent/allow-store-check-to-object-store (not in staging):
   - Egress of app.kubernetes.io/name=nx-postgresql-store-check
   - to 0.0.0.0/0 except 0.0.0.0/8,10.0.0.0/8,100.64.0.0/10,127.0.0.0/8,169.254.0.0/16,172.16.0.0/12,192.0.0.0/24,192.168.0.0/16,198.18.0.0/15,224.0.0.0/4,240.0.0.0/4 on TCP 443
+NetworkPolicy nx-persistent/allow-watchdog-to-postgresql (not in staging):
+  - Egress of app.kubernetes.io/name=nx-postgresql-watchdog
+  - to app.kubernetes.io/component=database,app.kubernetes.io/name=postgresql in nx-persistent on TCP 5432
 NetworkPolicy nx-search/allow-backup-to-object-store (not in staging):
   - Egress of app.kubernetes.io/name=nx-typesense-backup
   - to 0.0.0.0/0 except 0.0.0.0/8,10.0.0.0/8,100.64.0.0/10,127.0.0.0/8,169.254.0.0/16,172.16.0.0/12,192.0.0.0/24,192.168.0.0/16,198.18.0.0/15,224.0.0.0/4,240.0.0.0/4 on TCP 443

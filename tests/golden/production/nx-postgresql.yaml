@@ -5,6 +5,7 @@ Cluster nx-persistent/nx-postgresql (not in staging):
     annotations:
       bana-data-layer/backup-sidecar: ce958c676a97cf1ea3d666bd32b2d1a2cd276f7278ab647bdad821d863530e12
       cnpg.io/hibernation: off
+      cnpg.io/podPatch: '[{"op":"replace","path":"/spec/containers/0/startupProbe","value":{"httpGet":null,"exec":{"command":["sh","/projected/started.sh","nx-postgresql-rw","300"]},"periodSeconds":5,"timeoutSeconds":10,"failureThreshold":1000000}}]'
       pulumi.com/deletionPropagationPolicy: background
       pulumi.com/skipAwait: "true"
     labels:
@@ -109,8 +110,12 @@ Cluster nx-persistent/nx-postgresql (not in staging):
     primaryUpdateStrategy: unsupervised
     probes:
       liveness:
-        failureThreshold: 3
-        periodSeconds: 10
+        failureThreshold: 4
+        isolationCheck:
+          connectionTimeout: 2000
+          enabled: true
+          requestTimeout: 2000
+        periodSeconds: 3
         timeoutSeconds: 10
       readiness:
         failureThreshold: 3
@@ -153,7 +158,7 @@ ConfigMap nx-persistent/nx-pgbouncer (in staging only): null
 ConfigMap nx-persistent/nx-postgresql-init (not in staging):
   apiVersion: v1
   data:
-    init.sh: components/postgresql/cloudnative-pg/init.sh 941e80a91d07
+    init.sh: components/postgresql/cloudnative-pg/init.sh 5a72f4823034
     ownership.sql: components/postgresql/ownership.sql 8e4306bdda7d
   kind: ConfigMap
   metadata:
@@ -171,7 +176,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     staging: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
   data.check.sh:
     staging: components/postgresql/statefulset/check.sh 6040dbee83a0
-    other: components/postgresql/cloudnative-pg/check.sh 7d397403d5c3
+    other: components/postgresql/cloudnative-pg/check.sh 1f0144abdaca
   data.common.sh:
     staging: components/postgresql/statefulset/common.sh c715b7c83537
   data.init-primary.sh:
@@ -198,6 +203,8 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     other: components/postgresql/cloudnative-pg/archive-problems.sql 43790c327523
   data.check-pooler.sh:
     other: components/postgresql/cloudnative-pg/check-pooler.sh 274cb9acd5e9
+  data.started.sh:
+    other: components/postgresql/cloudnative-pg/started.sh 6965c27678ab
   data.virtual-hosted.ini:
     other: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
   metadata.labels.app.kubernetes.io/name:
@@ -217,7 +224,13 @@ ConfigMap nx-persistent/nx-postgresql-store-check (not in staging):
 ConfigMap nx-persistent/nx-postgresql-watchdog (not in staging):
   apiVersion: v1
   data:
-    watchdog.py: components/postgresql/cloudnative-pg/watchdog.py 6646a3ef845e
+    absent-replicas.sql: components/postgresql/cloudnative-pg/watchdog/absent-replicas.sql 79c9ea91fcea
+    absent_replicas.py: components/postgresql/cloudnative-pg/watchdog/absent_replicas.py 370130b0c3e5
+    api.py: components/postgresql/cloudnative-pg/watchdog/api.py e3a960ebbe15
+    hung_primary.py: components/postgresql/cloudnative-pg/watchdog/hung_primary.py b17768165768
+    lost_primary.py: components/postgresql/cloudnative-pg/watchdog/lost_primary.py ee86050a7997
+    main.py: components/postgresql/cloudnative-pg/watchdog/main.py 7a19c1fb9b30
+    postgres.py: components/postgresql/cloudnative-pg/watchdog/postgres.py 716c4f2ab93d
   kind: ConfigMap
   metadata:
     labels:
@@ -290,16 +303,19 @@ Deployment nx-persistent/nx-postgresql-watchdog (not in staging):
     name: nx-postgresql-watchdog
     namespace: nx-persistent
   spec:
-    replicas: 1
+    replicas: 2
     selector:
       matchLabels:
         app.kubernetes.io/name: nx-postgresql-watchdog
     strategy:
-      type: Recreate
+      rollingUpdate:
+        maxSurge: 0
+        maxUnavailable: 1
+      type: RollingUpdate
     template:
       metadata:
         annotations:
-          checksum/files: 6646a3ef845ea8ea2168d9a28efaaa95853af53a44a0663d2c853897bce4aca1
+          checksum/files: 9770b7031852d60236c2bc27ee44ab981b47c976c772627e4225b87d5589543a
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: nx-postgresql-watchdog
@@ -309,7 +325,7 @@ Deployment nx-persistent/nx-postgresql-watchdog (not in staging):
         containers:
           - command:
               - python3
-              - /scripts/watchdog.py
+              - /scripts/main.py
             env:
               - name: ACCOUNT
                 value: /var/run/secrets/kubernetes.io/serviceaccount
@@ -317,8 +333,28 @@ Deployment nx-persistent/nx-postgresql-watchdog (not in staging):
                 value: nx-persistent
               - name: PATIENCE
                 value: "20"
+              - name: SILENCE
+                value: "10"
               - name: INTERVAL
-                value: "2"
+                value: "1"
+              - name: CLUSTER
+                value: nx-postgresql
+              - name: PRIMARY
+                value: nx-postgresql-rw
+              - name: PGUSER
+                value: streaming_replica
+              - name: PGDATABASE
+                value: postgres
+              - name: PGPORT
+                value: "5432"
+              - name: PGSSLMODE
+                value: verify-ca
+              - name: PGSSLROOTCERT
+                value: /authority/ca.crt
+              - name: PGSSLCERT
+                value: /certificate/tls.crt
+              - name: PGSSLKEY
+                value: /certificate/tls.key
               - name: PORT
                 value: "8080"
             image: ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.14.0
@@ -359,6 +395,12 @@ Deployment nx-persistent/nx-postgresql-watchdog (not in staging):
               - mountPath: /scripts
                 name: scripts
                 readOnly: true
+              - mountPath: /authority
+                name: authority
+                readOnly: true
+              - mountPath: /certificate
+                name: certificate
+                readOnly: true
         enableServiceLinks: false
         nodeSelector:
           node.kubernetes.io/pool: default
@@ -392,6 +434,24 @@ Deployment nx-persistent/nx-postgresql-watchdog (not in staging):
           - configMap:
               name: nx-postgresql-watchdog
             name: scripts
+          - name: authority
+            secret:
+              defaultMode: 288
+              items:
+                - key: ca.crt
+                  path: ca.crt
+              optional: true
+              secretName: nx-postgresql-ca
+          - name: certificate
+            secret:
+              defaultMode: 288
+              items:
+                - key: tls.crt
+                  path: tls.crt
+                - key: tls.key
+                  path: tls.key
+              optional: true
+              secretName: nx-postgresql-replication
 Job nx-persistent/nx-postgresql-init (not in staging):
   apiVersion: batch/v1
   kind: Job
@@ -410,7 +470,7 @@ Job nx-persistent/nx-postgresql-init (not in staging):
         annotations:
           checksum/app: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
           checksum/cluster: nx-postgresql
-          checksum/files: ad73711bb64d7e3f9c2ea52c1192ba535edd0fa77f30022ec0043db317f8f8ec
+          checksum/files: 385cc55b91090aa2c10639139c12378916d0f1bf7d83bed54b78ff550b2bb554
           checksum/superuser: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -654,6 +714,22 @@ PodDisruptionBudget nx-persistent/nx-postgresql-pooler-session (not in staging):
       matchLabels:
         cnpg.io/poolerName: nx-postgresql-pooler-session
     unhealthyPodEvictionPolicy: AlwaysAllow
+PodDisruptionBudget nx-persistent/nx-postgresql-watchdog (not in staging):
+  apiVersion: policy/v1
+  kind: PodDisruptionBudget
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/name: nx-postgresql-watchdog
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-watchdog
+    namespace: nx-persistent
+  spec:
+    maxUnavailable: 1
+    selector:
+      matchLabels:
+        app.kubernetes.io/name: nx-postgresql-watchdog
+    unhealthyPodEvictionPolicy: AlwaysAllow
 Pooler nx-persistent/nx-postgresql-pooler (not in staging):
   apiVersion: postgresql.cnpg.io/v1
   kind: Pooler
@@ -738,6 +814,15 @@ Pooler nx-persistent/nx-postgresql-pooler (not in staging):
         nodeSelector:
           node.kubernetes.io/pool: stateful
         terminationGracePeriodSeconds: 90
+        tolerations:
+          - effect: NoExecute
+            key: node.kubernetes.io/not-ready
+            operator: Exists
+            tolerationSeconds: 10
+          - effect: NoExecute
+            key: node.kubernetes.io/unreachable
+            operator: Exists
+            tolerationSeconds: 10
         topologySpreadConstraints:
           - labelSelector:
               matchLabels:
@@ -840,6 +925,15 @@ Pooler nx-persistent/nx-postgresql-pooler-session (not in staging):
         nodeSelector:
           node.kubernetes.io/pool: stateful
         terminationGracePeriodSeconds: 90
+        tolerations:
+          - effect: NoExecute
+            key: node.kubernetes.io/not-ready
+            operator: Exists
+            tolerationSeconds: 10
+          - effect: NoExecute
+            key: node.kubernetes.io/unreachable
+            operator: Exists
+            tolerationSeconds: 10
         topologySpreadConstraints:
           - labelSelector:
               matchLabels:
@@ -878,6 +972,12 @@ Role nx-persistent/nx-postgresql-watchdog (not in staging):
         - clusters
       verbs:
         - list
+    - apiGroups:
+        - coordination.k8s.io
+      resources:
+        - leases
+      verbs:
+        - get
     - apiGroups:
         - ""
       resources:

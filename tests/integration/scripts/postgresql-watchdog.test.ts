@@ -1,17 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test } from "@jest/globals";
-import { spawn } from "node:child_process";
-import type { ChildProcess } from "node:child_process";
-import { once } from "node:events";
-import path from "node:path";
 import { eventually } from "../../e2e/support/eventually.ts";
 import { ApiServer } from "./api-server.ts";
 import type { Answer, ApiRequest } from "./api-server.ts";
 import { answering, deleting, hanging, recorded } from "./recorded-failovers.ts";
 import type { State } from "./recorded-failovers.ts";
+import { clusters, pods, Watchdog } from "./watchdog.ts";
 
-const script = path.resolve(import.meta.dirname, "../../../components/postgresql/cloudnative-pg/watchdog.py");
-const clusters = "/apis/postgresql.cnpg.io/v1/namespaces/nx-persistent/clusters";
-const pods = "/api/v1/namespaces/nx-persistent/pods";
 const probes = 28080;
 
 let postgresql: object;
@@ -45,12 +39,10 @@ let states: readonly State[];
 /** Replaces the answer to a request. */
 let refusal: (request: ApiRequest) => number | undefined;
 let server: ApiServer;
-let watchdog: ChildProcess | undefined;
-let log: string;
+let watchdog: Watchdog;
 
 beforeEach(() => {
   refusal = () => undefined;
-  log = "";
   postgresql = { synchronous: { number: 1 } };
   server = new ApiServer((request) => {
     const refused = refusal(request);
@@ -61,93 +53,75 @@ beforeEach(() => {
     if (request.method === "DELETE") states = states.map((each) => (each === state ? deleting(each) : each));
     return podIn(state);
   });
+  watchdog = new Watchdog(server);
 });
-afterEach(async () => {
-  if (watchdog?.exitCode === null) {
-    watchdog.kill("SIGTERM");
-    await once(watchdog, "close");
-  }
-  server.stop();
-});
+afterEach(() => watchdog.stop());
 
 /** Starts the script, which gives a failed primary so many seconds. */
-async function start(patience: number): Promise<void> {
-  const env = {
-    PATH: process.env["PATH"],
-    ACCOUNT: server.account,
-    NAMESPACE: "nx-persistent",
-    PORT: String(probes),
-    PATIENCE: String(patience),
-    INTERVAL: "0.05",
-    ...(await server.start()),
-  };
-  watchdog = spawn("python3", [script], { env });
-  for (const stream of [watchdog.stdout, watchdog.stderr])
-    stream?.on("data", (text: Buffer) => {
-      log += text.toString();
-    });
-}
+const start = (patience: number) => watchdog.start({ PORT: String(probes), PATIENCE: String(patience) });
 
-const looks = () => server.requests.filter((request) => request.path === clusters).length;
-const deletions = () => server.requests.filter(({ method }) => method === "DELETE");
-
-/** Waits until the script has looked at the Clusters so many times more. */
-async function looked(times: number): Promise<void> {
-  const before = looks();
-  await eventually(() => looks() >= before + times, { interval: 0.05 });
-}
+/** Its log, without the complaint that these tests have no PostgreSQL. */
+const log = () => watchdog.log.replace(/^cannot check the replication slots: .*\n/m, "");
 
 describe("a primary that hangs", () => {
   test("is deleted once, and only the pod that was seen", async () => {
     states = [hanging];
     await start(0.5);
-    await eventually(() => deletions().length > 0, { interval: 0.05 });
-    await looked(5);
+    await eventually(() => watchdog.deletions.length > 0, { interval: 0.05 });
+    await watchdog.looked(5);
     const preconditions = { uid: "uid-of-nx-postgresql-2", resourceVersion: "11812" };
-    expect(deletions()).toEqual([
+    expect(watchdog.deletions).toEqual([
       { method: "DELETE", path: `${pods}/nx-postgresql-2`, body: { gracePeriodSeconds: 1, preconditions } },
     ]);
-    expect(log).toMatch(/^nx-postgresql-2 hangs: it has not stopped within 0\.5 s\b/m);
-    expect(log).toMatch(/^deleted pod nx-postgresql-2\b/m);
+    expect(log()).toMatch(/^nx-postgresql-2 hangs: it has not stopped within 0\.5 s\b/m);
+    expect(log()).toMatch(/^deleted pod nx-postgresql-2\b/m);
   });
 
   test("is deleted also if only its postmaster hangs: replicas stay connected, and the operator elects none", async () => {
     states = [{ ...hanging, target: "pending" }];
     await start(0);
-    await eventually(() => deletions().length > 0, { interval: 0.05 });
+    await eventually(() => watchdog.deletions.length > 0, { interval: 0.05 });
+  });
+
+  test("may have been deleted by the other watchdog, which is no error", async () => {
+    states = [hanging];
+    refusal = ({ method }) => (method === "DELETE" ? 409 : undefined);
+    await start(0);
+    await eventually(() => watchdog.deletions.length > 1, { interval: 0.05 });
+    expect(log()).not.toMatch(/cannot check|deleted pod/);
   });
 
   test("has time to stop", async () => {
     states = [hanging];
     await start(60);
-    await looked(10);
-    expect(deletions()).toEqual([]);
-    expect(log).toMatch(/^nx-postgresql-2 has failed, and still runs\. .*within 60 s/);
+    await watchdog.looked(10);
+    expect(watchdog.deletions).toEqual([]);
+    expect(log()).toMatch(/^nx-postgresql-2 has failed, and still runs\. .*within 60 s/);
   });
 
   test("has the operator's own time too, if no replica is synchronous", async () => {
     [states, postgresql] = [[hanging], {}];
     await start(0);
-    await looked(10);
-    expect(deletions()).toEqual([]);
-    expect(log).toContain("within 60 s");
+    await watchdog.looked(10);
+    expect(watchdog.deletions).toEqual([]);
+    expect(log()).toContain("within 60 s");
   });
 
   test("is not deleted while every other answer is missing: nobody knows what happened meanwhile", async () => {
     states = [hanging];
-    refusal = ({ path: at }) => (at === clusters && looks() % 2 === 0 ? 500 : undefined);
+    refusal = ({ path: at }) => (at === clusters && watchdog.looks % 2 === 0 ? 500 : undefined);
     await start(0.001);
-    await looked(10);
-    expect(deletions()).toEqual([]);
-    expect(log).toMatch(/^cannot tell which servers hang: .*HTTP 500/m);
+    await watchdog.looked(10);
+    expect(watchdog.deletions).toEqual([]);
+    expect(log()).toMatch(/^cannot check the primaries: .*HTTP 500/m);
     refusal = () => undefined;
-    await eventually(() => deletions().length > 0, { interval: 0.05 });
+    await eventually(() => watchdog.deletions.length > 0, { interval: 0.05 });
   });
 
   test("is never deleted in the same look as that of another Cluster", async () => {
     states = [hanging, { ...hanging, primary: "nx-postgresql-recovered-1", target: "nx-postgresql-recovered-2" }];
     await start(0);
-    await eventually(() => deletions().length === 2, { interval: 0.05 });
+    await eventually(() => watchdog.deletions.length === 2, { interval: 0.05 });
     const order = server.requests.flatMap(({ method, path: at }) =>
       method === "DELETE" ? ["delete"] : at === clusters ? ["look"] : [],
     );
@@ -161,10 +135,10 @@ describe("nothing is deleted", () => {
     await start(0);
     for (const state of seen) {
       states = [state];
-      await looked(2);
+      await watchdog.looked(2);
     }
-    expect(deletions()).toEqual([]);
-    expect(log).toBe("");
+    expect(watchdog.deletions).toEqual([]);
+    expect(log()).toBe("");
   });
 
   test.each([
@@ -178,8 +152,8 @@ describe("nothing is deleted", () => {
   ])("if %s", async (_, state) => {
     states = [state];
     await start(0);
-    await looked(3);
-    expect(deletions()).toEqual([]);
+    await watchdog.looked(3);
+    expect(watchdog.deletions).toEqual([]);
   });
 });
 
@@ -192,5 +166,5 @@ test("the pod is ready while the Clusters can be read", async () => {
   await eventually(async () => expect(await status()).toBe(503), { interval: 0.05 });
   refusal = () => undefined;
   await eventually(async () => expect(await status()).toBe(200), { interval: 0.05 });
-  expect(log).toMatch(/^cannot tell which servers hang: OSError: GET .*HTTP 403 .*\nthe Clusters can be read again\n$/);
+  expect(log()).toMatch(/^cannot check the primaries: OSError: GET .*HTTP 403 .*\nthe Clusters can be read again\n$/);
 });

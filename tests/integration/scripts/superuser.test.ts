@@ -111,6 +111,8 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     expect(primary.run("sh", path.join(operated, "check.sh"), "1", "0", "15")).toEqual(found);
     expect(prepareCapture()).toEqual(well);
     expect(primary.run(...databaseCheck("postgres", database))).toEqual(well);
+    // CloudNativePG creates this role.
+    primary.sql("create role streaming_replica");
     expect(connected([], "sh", path.join(operated, "init.sh"))).toMatchObject({ code: 0 });
     expect(primary.script("check.sh")).toEqual(well);
     await restart();

@@ -1,6 +1,6 @@
 import { type ChangeEvent, type Running, start } from "../cdc.ts";
 import { eventually } from "../eventually.ts";
-import { kubectl, type Named } from "../kubernetes.ts";
+import { isReady, kubectl, list, type Named, type Pod } from "../kubernetes.ts";
 import { type Login, tryQuery } from "../postgresql.ts";
 import { startWriter } from "../writer.ts";
 import { silence } from "../silence.ts";
@@ -38,9 +38,12 @@ export async function loseMachine(primary: Named): Promise<() => Promise<void>> 
 
 /** The pods that the watchdog has deleted since then. */
 export async function deletedByWatchdog(since: Date): Promise<string[]> {
-  const source = ["--namespace=nx-persistent", "deployment/nx-postgresql-watchdog"];
-  const log = await kubectl(["logs", ...source, `--since-time=${since.toISOString()}`]);
-  return [...log.matchAll(/^deleted pod (\S+)\./gm)].map(([, name = ""]) => name);
+  const pods = await list<Pod>("pods", "nx-persistent");
+  // The log of a pod on a lost node cannot be read.
+  const watchdogs = pods.filter((pod) => pod.metadata.name.startsWith("nx-postgresql-watchdog-") && isReady(pod));
+  const options = ["--namespace=nx-persistent", `--since-time=${since.toISOString()}`];
+  const logs = await Promise.all(watchdogs.map(({ metadata }) => kubectl(["logs", metadata.name, ...options])));
+  return [...logs.join("\n").matchAll(/^deleted pod (\S+)\./gm)].map(([, name = ""]) => name);
 }
 
 /**

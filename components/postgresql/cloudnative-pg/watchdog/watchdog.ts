@@ -1,15 +1,26 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import type { NodePool } from "../../settings/index.ts";
-import { portName } from "../../contract/endpoint.ts";
-import { commonLabels } from "../../contract/names.ts";
-import { checksum, readFiles } from "../../kubernetes/config-files.ts";
-import { leavingLostNodes, configFiles, restrictedPod, type PodArgs } from "../../kubernetes/pod.ts";
-import { watchdog } from "./endpoints.ts";
+import type { NodePool } from "../../../settings/index.ts";
+import { portName } from "../../../contract/endpoint.ts";
+import { commonLabels } from "../../../contract/names.ts";
+import { checksum, readFiles } from "../../../kubernetes/config-files.ts";
+import { disruptionBudget } from "../../../kubernetes/objects.ts";
+import { configFiles, restrictedPod, withFastEviction, type PodArgs } from "../../../kubernetes/pod.ts";
+import { isolatedSeconds, primaryLease } from "../cluster.ts";
+import { database, watchdog } from "../endpoints.ts";
+import { primaryHostOf } from "../names.ts";
 
 const name = watchdog.pods["app.kubernetes.io/name"];
 const { namespace } = watchdog;
-const script = "watchdog.py";
+const scripts = [
+  "main.py",
+  "api.py",
+  "postgres.py",
+  "hung_primary.py",
+  "lost_primary.py",
+  "absent_replicas.py",
+  "absent-replicas.sql",
+];
 
 /**
  * Seconds after the operator's decision in which a failed primary may stop by itself; without synchronous replicas, after the
@@ -18,43 +29,72 @@ const script = "watchdog.py";
  */
 const patience = 20;
 
+/**
+ * Seconds without a renewal of its lease after which a primary counts as lost. Its successor then waits for the lease to expire:
+ * by that time, a primary that is only cut off has stopped itself.
+ */
+const silence = isolatedSeconds - primaryLease.leaseDurationSeconds;
+
 export interface WatchdogArgs {
-  /** Image with Python 3. */
+  /** Name of the `Cluster` that applications use. */
+  readonly cluster: string;
+  /** Image with Python 3 and psycopg2. */
   readonly image: string;
   readonly pool: NodePool;
 }
 
-/** Only what the script does: it reads which primary the operator has given up, and deletes its pod. */
+/** Only what the scripts do: they find a failed primary, and delete its pod. */
 const rules = [
   { apiGroups: ["postgresql.cnpg.io"], resources: ["clusters"], verbs: ["list"] },
+  { apiGroups: ["coordination.k8s.io"], resources: ["leases"], verbs: ["get"] },
   { apiGroups: [""], resources: ["pods"], verbs: ["get", "delete"] },
 ];
 
-const pod = ({ image, pool }: WatchdogArgs, files: Readonly<Record<string, string>>): PodArgs => {
+/** Keys of one of the operator's Secrets. Optional, because the watchdog may start before the operator has made it. */
+const certificates = (secretName: string, keys: readonly string[]) => ({
+  secret: { secretName, defaultMode: 0o440, optional: true, items: keys.map((key) => ({ key, path: key })) },
+});
+
+const pod = ({ cluster, image, pool }: WatchdogArgs, files: Readonly<Record<string, string>>): PodArgs => {
   const port = portName(watchdog, "probes");
   return {
     labels: watchdog.pods,
     checksums: { files: checksum(files) },
     // The lost machine may be that of the primary too.
-    pool: { ...pool, tolerations: [...pool.tolerations, ...leavingLostNodes(pool.tolerations)] },
+    pool: withFastEviction(pool),
     serviceAccount: name,
     uid: 26,
     gracePeriod: 5,
     spread: watchdog.pods,
-    volumes: { scripts: configFiles(name) },
+    volumes: {
+      scripts: configFiles(name),
+      authority: certificates(`${cluster}-ca`, ["ca.crt"]),
+      certificate: certificates(`${cluster}-replication`, ["tls.crt", "tls.key"]),
+    },
     initContainers: [],
     container: {
       name: "watchdog",
       image,
-      command: ["python3", `/scripts/${script}`],
+      command: ["python3", "/scripts/main.py"],
       env: {
         ACCOUNT: "/var/run/secrets/kubernetes.io/serviceaccount",
         NAMESPACE: namespace,
         PATIENCE: String(patience),
-        INTERVAL: "2",
+        SILENCE: String(silence),
+        INTERVAL: "1",
+        CLUSTER: cluster,
+        PRIMARY: primaryHostOf(cluster),
+        // The replicas' role may manage slots, and is no superuser.
+        PGUSER: "streaming_replica",
+        PGDATABASE: "postgres",
+        PGPORT: String(database.ports.postgresql),
+        PGSSLMODE: "verify-ca",
+        PGSSLROOTCERT: "/authority/ca.crt",
+        PGSSLCERT: "/certificate/tls.crt",
+        PGSSLKEY: "/certificate/tls.key",
         PORT: String(watchdog.ports.probes),
       },
-      mounts: { scripts: "/scripts" },
+      mounts: { scripts: "/scripts", authority: "/authority", certificate: "/certificate" },
       ports: watchdog.ports,
       startupProbe: { tcpSocket: { port }, periodSeconds: 2, failureThreshold: 60 },
       readinessProbe: { httpGet: { path: "/", port }, periodSeconds: 10 },
@@ -65,13 +105,13 @@ const pod = ({ image, pool }: WatchdogArgs, files: Readonly<Record<string, strin
   };
 };
 
-/** Deletes the pod of a primary that hangs: the operator elects another one, but waits for ever until this one has stopped. */
+/** Deletes the pod of a primary that hangs or whose node is lost, and keeps change events flowing while a replica is away. */
 export class Watchdog extends pulumi.ComponentResource {
   constructor(args: WatchdogArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:PostgresqlWatchdog", name, {}, opts);
     const own = { parent: this };
     const metadata = { name, namespace, labels: { ...commonLabels, ...watchdog.pods } };
-    const files = readFiles(import.meta.dirname, [script]);
+    const files = readFiles(import.meta.dirname, scripts);
     const needed = [
       new k8s.core.v1.ConfigMap(name, { metadata, data: files }, own),
       new k8s.core.v1.ServiceAccount(name, { metadata, automountServiceAccountToken: false }, own),
@@ -92,14 +132,16 @@ export class Watchdog extends pulumi.ComponentResource {
         // Without backups a mirror may lack the image, and then all the rest must still be updated.
         metadata: { ...metadata, annotations: { "pulumi.com/skipAwait": "true" } },
         spec: {
-          replicas: 1,
-          strategy: { type: "Recreate" },
+          // One of them may be lost with the primary.
+          replicas: 2,
+          strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } },
           selector: { matchLabels: watchdog.pods },
           template: restrictedPod(pod(args, files)),
         },
       },
       { ...own, dependsOn: needed },
     );
+    disruptionBudget(metadata, watchdog, own);
     this.registerOutputs();
   }
 }

@@ -1,0 +1,57 @@
+"""The watchdog's client of the API server."""
+
+import http.client
+import json
+import os
+import pathlib
+import ssl
+
+ACCOUNT = pathlib.Path(os.environ["ACCOUNT"])
+NAMESPACE = os.environ["NAMESPACE"]
+CLUSTERS = f"/apis/postgresql.cnpg.io/v1/namespaces/{NAMESPACE}/clusters"
+LEASES = f"/apis/coordination.k8s.io/v1/namespaces/{NAMESPACE}/leases"
+PODS = f"/api/v1/namespaces/{NAMESPACE}/pods"
+
+_server = None
+
+
+def call(method, path, body=None):
+    """The API server's answer; None if the object is missing or fails a precondition. Keeps the connection until a call fails."""
+    global _server
+    # Kubernetes renews both files of the account.
+    server = _server or http.client.HTTPSConnection(
+        os.environ["KUBERNETES_SERVICE_HOST"],
+        int(os.environ["KUBERNETES_SERVICE_PORT"]),
+        timeout=5,
+        context=ssl.create_default_context(cafile=ACCOUNT / "ca.crt"),
+    )
+    _server = None
+    headers = {"Authorization": "Bearer " + (ACCOUNT / "token").read_text(), "Content-Type": "application/json"}
+    server.request(method, path, body and json.dumps(body), headers)
+    answer = server.getresponse()
+    text = answer.read()
+    if answer.status not in (200, 404, 409):
+        raise OSError(f"{method} {path}: HTTP {answer.status} {text.decode(errors='replace')}")
+    _server = server
+    return json.loads(text) if answer.status == 200 else None
+
+
+def live_pod(name):
+    """The pod; None if it is gone or being deleted."""
+    pod = call("GET", f"{PODS}/{name}")
+    return pod if pod and "deletionTimestamp" not in pod["metadata"] else None
+
+
+def readiness(pod):
+    """The pod's Ready condition."""
+    conditions = {condition["type"]: condition for condition in pod["status"].get("conditions", [])}
+    return conditions.get("Ready", {"status": "Unknown"})
+
+
+def delete_primary(pod):
+    """Deletes the pod unless it has changed since it was read, so that two watchdogs never delete its successor."""
+    name, uid, version = (pod["metadata"][key] for key in ("name", "uid", "resourceVersion"))
+    # Never 0 seconds: the pod must stay until its kubelet confirms that it has stopped, or a second server could get its volume.
+    options = {"gracePeriodSeconds": 1, "preconditions": {"uid": uid, "resourceVersion": version}}
+    if call("DELETE", f"{PODS}/{name}", options):
+        print(f"deleted pod {name}. It comes back as a replica")

@@ -1,0 +1,58 @@
+"""Deletes the pod of a primary that hangs, so that another server can become the primary.
+
+CloudNativePG begins a failover, and asks the former primary to shut down. PostgreSQL that processes no signals never does, for
+example when its volume does not answer. The operator's process in its pod lives on and renews the primary's lease, for which
+the new primary waits for ever.
+"""
+
+import os
+import time
+
+import api
+
+# Seconds that a shutdown may take.
+PATIENCE = float(os.environ["PATIENCE"])
+
+
+def given_up(cluster):
+    """The primary that the operator is replacing because it failed, or None."""
+    status = cluster.get("status", {})
+    primary, target = status.get("currentPrimary"), status.get("targetPrimary")
+    # With synchronous replicas, the operator sets both only after it has found that no acknowledged commit would be lost.
+    return primary if status.get("phase") == "Failing over" and target and target != primary else None
+
+
+def patience_for(cluster):
+    """Without synchronous replicas, a primary that answers again has commits that no other server has: it may send them first."""
+    spec = cluster["spec"]
+    return PATIENCE + (0 if "synchronous" in spec["postgresql"] else spec["switchoverDelay"])
+
+
+def hanging(pod):
+    """The ID of PostgreSQL's container if it stopped answering and still runs; None if it ended or started again since."""
+    ready = api.readiness(pod)
+    for container in pod["status"].get("containerStatuses", []):
+        if container["name"] == "postgres" and not container["ready"] and "running" in container["state"]:
+            was_ready = container["state"]["running"]["startedAt"] < ready["lastTransitionTime"]
+            return container["containerID"] if ready["status"] == "False" and was_ready else None
+    return None
+
+
+def look(clusters, since):
+    """Deletes one pod at most. Takes and returns when each hanging container was first seen."""
+    now, seen = time.monotonic(), {}
+    for cluster in clusters:
+        name = given_up(cluster)
+        pod = name and api.live_pod(name)
+        container = pod and hanging(pod)
+        if not container:
+            continue
+        patience = patience_for(cluster)
+        seen[container] = since.get(container, now)
+        if container not in since:
+            print(f"{name} has failed, and still runs. If it does not stop within {patience:g} s, its pod is deleted")
+        if now - seen[container] >= patience:
+            print(f"{name} hangs: it has not stopped within {patience:g} s, and no other server can take over before")
+            api.delete_primary(pod)
+            break
+    return seen

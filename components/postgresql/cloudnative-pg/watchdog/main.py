@@ -1,0 +1,75 @@
+"""The watchdog: handles the failures of PostgreSQL's servers for which CloudNativePG would wait.
+
+It never promotes a server. Its pods do not coordinate: each action is harmless if both take it.
+"""
+
+import http.client
+import http.server
+import os
+import signal
+import sys
+import threading
+import time
+
+import absent_replicas
+import api
+import hung_primary
+import lost_primary
+
+INTERVAL = float(os.environ["INTERVAL"])
+
+
+def should_run(cluster):
+    """False if the Cluster is being deleted, or if somebody has stopped its servers or its reconciliation."""
+    annotations = cluster["metadata"].get("annotations", {})
+    return (
+        "deletionTimestamp" not in cluster["metadata"]
+        and annotations.get("cnpg.io/hibernation") != "on"
+        and annotations.get("cnpg.io/reconciliationLoop") != "disabled"
+        and annotations.get("cnpg.io/fencedInstances", "[]") in ("", "[]")
+    )
+
+
+def look(since):
+    """Checks all primaries. Takes and returns when each sign of a failure was first seen."""
+    listed = api.call("GET", api.CLUSTERS) or {"items": []}
+    clusters = [cluster for cluster in listed["items"] if should_run(cluster)]
+    return hung_primary.look(clusters, since) | lost_primary.look(clusters, since)
+
+
+class Health(http.server.BaseHTTPRequestHandler):
+    """Answers probes: ready as long as the Clusters can be read."""
+
+    is_ready = False
+
+    def do_GET(self):
+        self.send_response(200 if Health.is_ready else 503)
+        self.end_headers()
+
+    def log_message(self, *_):
+        pass
+
+
+def main():
+    sys.stdout.reconfigure(line_buffering=True)
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+    probes = http.server.HTTPServer(("", int(os.environ["PORT"])), Health)
+    threading.Thread(target=probes.serve_forever, daemon=True).start()
+    # In its own thread, since change events must not depend on the API server, nor a failover on a primary that hangs.
+    slots = threading.Thread(target=absent_replicas.run, args=[INTERVAL], daemon=True)
+    slots.start()
+    since, problem = {}, None
+    while slots.is_alive():
+        try:
+            since, last, problem = look(since), problem, None
+        except (OSError, http.client.HTTPException, ValueError, KeyError) as error:
+            # What happened meanwhile is unknown, so all timers start again.
+            since, last, problem = {}, problem, f"cannot check the primaries: {type(error).__name__}: {error}"
+        if problem != last:
+            print(problem or "the Clusters can be read again")
+        Health.is_ready = problem is None
+        time.sleep(INTERVAL)
+    sys.exit(1)
+
+
+main()

@@ -1,0 +1,29 @@
+"""The watchdog's connections to PostgreSQL. libpq reads role, database and certificates from its environment variables."""
+
+import os
+
+import psycopg2
+
+PORT = int(os.environ["PGPORT"])
+
+
+def connect(host):
+    """A connection in autocommit mode that fails within seconds when the server's node is lost."""
+    connection = psycopg2.connect(
+        host=host,
+        application_name="watchdog",
+        options="-c search_path=pg_catalog,pg_temp -c statement_timeout=10s",
+        connect_timeout=3,
+        keepalives_idle=2,
+        keepalives_interval=1,
+        tcp_user_timeout=5000,
+    )
+    connection.autocommit = True
+    return connection
+
+
+def ask(connection, sql):
+    """The single value that the last statement returns."""
+    with connection.cursor() as cursor:
+        cursor.execute(sql)
+        return cursor.fetchone()[0]

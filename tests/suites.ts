@@ -160,4 +160,37 @@ export const suites: readonly Suite[] = [
     files: production("search", "monitoring"),
     covers: ["components/search", "components/monitoring"],
   },
+  {
+    name: "production-nodes",
+    stack: "local-production",
+    nodes: 3,
+    files: production("drains-moving-volumes", "dead-node"),
+    covers: [
+      "components/placement",
+      "components/update",
+      "components/redis",
+      "components/postgresql/cloudnative-pg",
+      "tools/launcher/cluster",
+    ],
+  },
+  {
+    name: "production-zones",
+    stack: "local-production",
+    nodes: 3,
+    files: production("drains-zonal-volumes", "cut-off-node"),
+    covers: [
+      "components/placement",
+      "components/operators",
+      "components/postgresql/cloudnative-pg",
+      "components/debezium",
+    ],
+  },
+  {
+    name: "production-migrate",
+    stack: "local-production",
+    nodes: 3,
+    startsEmpty: true,
+    files: production("badly-placed-upgrade"),
+    covers: ["components/placement", "components/redis", "docs/upgrade.md"],
+  },
 ];

@@ -18,6 +18,7 @@ import { growth } from "./growth.ts";
 import { kafka } from "./kafka.ts";
 import { inTurns, type Measurement, seconds, table, timed } from "./measure.ts";
 import { memory } from "./memory.ts";
+import { nodes } from "./nodes.ts";
 import { policyPack } from "./policy-pack.ts";
 import { postgresql } from "./postgresql.ts";
 import { previews } from "./previews.ts";
@@ -31,12 +32,14 @@ import { sessionReset } from "./session-reset.ts";
 /** The benchmark's own clusters and stacks, separate from those of `npm start`. */
 const local: Target = { name: "bench", stack: defaultStack };
 const production: Target = { name: "bench-production", stack: "local-production" };
+const threeNodes: Target = { name: "bench-nodes", stack: "local-production" };
 const idleSeconds = 60;
 
 const report = screenReporter(join(checkout, ".state", "bench-logs"));
 const launcher = (command: string, { name }: Target, ...options: readonly string[]): Promise<number> =>
   timed(process.execPath, [join(checkout, "tools", "launcher", "bootstrap.mjs"), command, "--state", name, ...options]);
-const start = (target: Target): Promise<number> => launcher("start", target, "--stack", target.stack);
+const start = (target: Target): Promise<number> =>
+  launcher("start", target, "--stack", target.stack, "--nodes", target === threeNodes ? "3" : "1");
 
 /** Measurements on a running stack. */
 interface Part {
@@ -74,6 +77,7 @@ const parts: Readonly<Record<string, Part>> = {
   search: { title: "Search that follows the database", run: search },
   failover: { title: "Failovers of PostgreSQL", target: production, run: () => failover() },
   "redis-failover": { title: "Failovers of Redis", target: production, run: () => redisFailover() },
+  nodes: { title: "Loss of each of three nodes", target: threeNodes, run: nodes },
 };
 
 /** Measurements that need no cluster. */
@@ -110,6 +114,8 @@ images cached) and the given parts, by default all:
                 time without writes, acknowledged rows that are lost, and those without a change event. Runs on a
                 cluster of stack ${production.stack} ("${production.name}")
   redis-failover  loss of a master of Redis, ten times, while a client writes: the same, on the same cluster
+  nodes         death of each of three nodes in turn, while clients write to every store: the longest pause of each store,
+                the longest delay of change events and search, and what is lost. Runs on a cluster "${threeNodes.name}"
 
 The exit code is 1 if a benchmark fails, data is lost, or a failover takes longer than docs/production.md promises.
 Exceeding other limits is not an error.
@@ -128,7 +134,7 @@ async function main(args: readonly string[]): Promise<void> {
   try {
     for (const { title, run } of selectedOf(partsWithoutCluster))
       measurements.push(...(await report.phase(title, run)));
-    for (const target of [local, production]) {
+    for (const target of [local, production, threeNodes]) {
       const own = selected.filter((part) => (part.target ?? local) === target);
       if (own.length > 0) await measureOn(target, own, measurements);
     }

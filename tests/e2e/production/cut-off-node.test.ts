@@ -1,0 +1,66 @@
+/** The node of PostgreSQL's primary keeps running, but reaches neither the other nodes nor the API server. */
+import { attempt, type Result } from "../support/command.ts";
+import { eventually } from "../support/eventually.ts";
+import type { Named } from "../support/kubernetes.ts";
+import { bringBack, cutOff, nodeOf } from "../support/nodes/nodes.ts";
+import { redundant } from "../support/nodes/placement.ts";
+import { followers, stores, Writers } from "../support/nodes/writers.ts";
+import { database } from "../support/postgresql.ts";
+import { containerProcess } from "../support/processes.ts";
+import { primaryPod, sqlIn } from "../support/production/cluster.ts";
+
+const writers = new Writers();
+let former: Named;
+let pid: number;
+let node: string;
+let cutAt: number;
+
+/** A write of a client on the same side of the cut, where kubectl cannot reach. Negative ids are not the writers'. */
+function writeToFormer(): Promise<Result> {
+  const asPostgres = [`--target=${pid}`, "--mount", "--setuid=26", "--setgid=26", "--"];
+  const psql = ["/usr/lib/postgresql/17/bin/psql", "-X", "--host=/controller/run", database];
+  const insert = `--command=insert into public.acknowledged values (-${Date.now()})`;
+  return attempt("nsenter", [...asPostgres, ...psql, insert], { timeout: 5 });
+}
+
+beforeAll(async () => {
+  await writers.deploy();
+  await redundant();
+  former = await primaryPod();
+  node = await nodeOf(former);
+  ({ pid } = await containerProcess(former, "postgres"));
+  expect(await writeToFormer()).toMatchObject({ code: 0 });
+  await cutOff(node);
+  cutAt = Date.now();
+});
+afterAll(async () => {
+  await bringBack(node);
+  await writers.remove();
+});
+
+test("the former primary acknowledges no write, and shuts down", async () => {
+  const attempts: Result[] = [];
+  await eventually(
+    async () => {
+      const result = await writeToFormer();
+      attempts.push(result);
+      expect(result.stderr).toMatch(/shutting down|No such file/);
+    },
+    { timeout: 240 },
+  );
+  expect(attempts.filter(({ code }) => code === 0)).toEqual([]);
+});
+
+test("every store takes writes on the other nodes", () => writers.flow(stores));
+
+test("change events and search follow again", () => writers.flow(followers));
+
+test("when the node is back, the former primary becomes a replica", async () => {
+  await bringBack(node);
+  await redundant();
+  expect(await sqlIn(former, "select pg_is_in_recovery()")).toBe("t");
+});
+
+test("no acknowledged write is lost, and the commits that were taken back have no events", async () => {
+  expect(await writers.losses(cutAt)).toEqual([]);
+});

@@ -1,0 +1,149 @@
+// Clients of every store, in a pod of nx-backend. The id of a write is the time at which it began.
+//   write        writes twice a second to each store, and follows the rows' change events and their way into
+//                search. Prints {stream, id} for each acknowledgement or arrival, and {stream, error} for each error.
+//   read         prints the ids in every store, as one line of JSON
+import { execFileSync, spawn } from "node:child_process";
+import { connect, Socket } from "node:net";
+import { createInterface } from "node:readline";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Cluster } from "ioredis";
+import { Kafka, logLevel, Partitioners } from "kafkajs";
+import pg from "pg";
+
+const [command] = process.argv.slice(2);
+const env = (name) => process.env[`APP_ENV_${name}`];
+const print = (line) => process.stdout.write(`${JSON.stringify(line)}\n`);
+const linesOf = (text) => text.split("\n").filter((line) => line !== "");
+
+/** Milliseconds. Shorter than in docs/clients.md, so that a pause is the servers' and not the client's. */
+const timeout = command === "write" ? 3000 : 30_000;
+
+const pool = new pg.Pool({
+  host: env("POSTGRES_HOST"),
+  port: Number(env("POSTGRES_PORT")),
+  database: env("POSTGRES_DATABASE"),
+  user: env("POSTGRES_USERNAME"),
+  password: env("POSTGRES_PASSWORD"),
+  connectionTimeoutMillis: timeout,
+  stream() {
+    const socket = new Socket();
+    return socket.setTimeout(timeout, () => socket.destroy(new Error("no reply")));
+  },
+}).on("error", ({ message }) => console.error(message));
+
+const redis = new Cluster(env("CACHE_REDIS_CLUSTER_NODES").split(","), {
+  redisOptions: {
+    password: env("CACHE_REDIS_PASSWORD"),
+    connectTimeout: timeout,
+    socketTimeout: timeout,
+    commandTimeout: timeout,
+  },
+}).on("error", ({ message }) => console.error(message));
+/** One in each shard. */
+const sets = ["{a}:written", "{b}:written", "{c}:written"];
+
+const topic = "nx.written";
+const sasl = {
+  mechanism: env("KAFKA_SASL_MECHANISM"),
+  username: env("KAFKA_SASL_USERNAME"),
+  password: env("KAFKA_SASL_PASSWORD"),
+};
+const producer = new Kafka({
+  brokers: env("KAFKA_BROKERS").split(","),
+  // KafkaJS adds to the object.
+  sasl: { ...sasl },
+  logLevel: logLevel.NOTHING,
+  retry: { maxRetryTime: 1000 },
+  // docs/clients.md explains this.
+  socketFactory: ({ host, port, onConnect }) => {
+    const socket = connect({ host, port }, onConnect).setTimeout(timeout);
+    const end = socket.end.bind(socket);
+    socket.end = () => (socket.connecting ? socket : end());
+    return socket.on("timeout", () => socket.emit("end"));
+  },
+}).producer({ allowAutoTopicCreation: false, createPartitioner: Partitioners.DefaultPartitioner });
+
+/** Arguments of kcat. It reads without a consumer group, whose rebalancing would add to a pause. */
+const consuming = (name) => [
+  ...["-C", "-q", "-u", "-b", env("KAFKA_BROKERS"), "-t", name, "-o", "beginning", "-m", "30"],
+  ...Object.entries(sasl).map(([key, value]) => `-Xsasl.${key}=${value}`),
+  ...["-Xsecurity.protocol=SASL_PLAINTEXT", "-Xtopic.metadata.refresh.interval.ms=3000"],
+  ...["-Xsocket.timeout.ms=5000", "-Xsocket.connection.setup.timeout.ms=5000"],
+];
+
+async function typesense(path, body) {
+  const url = `${env("TYPESENSE_PROTOCOL")}://${env("TYPESENSE_HOST")}:${env("TYPESENSE_PORT")}/collections${path}`;
+  const response = await fetch(url, {
+    ...(body && { method: "POST", body: JSON.stringify(body) }),
+    headers: { "X-TYPESENSE-API-KEY": env("TYPESENSE_API_KEY") },
+    signal: AbortSignal.timeout(timeout),
+  });
+  const text = await response.text();
+  // 409: it exists already.
+  if (!response.ok && response.status !== 409) throw new Error(`${response.status} ${text}`);
+  return text;
+}
+const documentsOf = async (name) =>
+  linesOf(await typesense(`/${name}/documents/export`)).map((line) => JSON.parse(line).id);
+
+/** `turn` counts successes: a shard or partition that takes no writes holds up its whole stream. */
+const writes = {
+  postgresql: (id) => pool.query("insert into public.acknowledged values ($1)", [id]),
+  redis: (id, turn) => redis.sadd(sets[turn % 3], id),
+  kafka: async (id, turn) => {
+    if (turn === 0) await producer.connect();
+    await producer.send({ topic, acks: -1, messages: [{ partition: turn % 3, value: String(id) }] });
+  },
+  typesense: async (id, turn) => {
+    if (turn === 0) await typesense("", { name: "written", fields: [{ name: "number", type: "int64" }] });
+    await typesense("/written/documents", { id: String(id), number: id });
+  },
+};
+
+const reads = {
+  postgresql: async () => (await pool.query("select id from public.acknowledged")).rows.map(({ id }) => id),
+  redis: async () => (await Promise.all(sets.map((set) => redis.smembers(set)))).flat(),
+  kafka: () => linesOf(execFileSync("kcat", [...consuming(topic), "-e"], { encoding: "utf8", timeout })),
+  typesense: () => documentsOf("written"),
+  search: () => documentsOf("acknowledged"),
+};
+
+async function repeat(stream, action) {
+  for (let turn = 0; ; await sleep(500)) {
+    try {
+      await action(turn);
+      turn += 1;
+    } catch ({ message }) {
+      print({ stream, error: message });
+    }
+  }
+}
+
+function write() {
+  for (const [stream, send] of Object.entries(writes)) {
+    void repeat(stream, async (turn) => {
+      const id = Date.now();
+      await send(id, turn);
+      print({ stream, id });
+    });
+  }
+  void repeat("search", async () => {
+    const { hits } = JSON.parse(await typesense("/acknowledged/documents/search?q=*&sort_by=number:desc&per_page=1"));
+    for (const { document } of hits) print({ stream: "search", id: document.number });
+  });
+  // kcat exits as long as the topic does not exist.
+  void repeat("events", async () => {
+    const args = [...consuming("nx_seller_core.public.acknowledged"), "-f", "%k\n"];
+    const kcat = spawn("kcat", args, { stdio: ["ignore", "pipe", "pipe"] });
+    createInterface(kcat.stderr).on("line", (error) => print({ stream: "events", error }));
+    for await (const key of createInterface(kcat.stdout)) print({ stream: "events", id: Number(JSON.parse(key).id) });
+  });
+}
+
+async function read() {
+  const stored = {};
+  for (const [stream, ids] of Object.entries(reads)) stored[stream] = (await ids()).map(Number);
+  process.stdout.write(JSON.stringify(stored), () => process.exit());
+}
+
+await { write, read }[command]();

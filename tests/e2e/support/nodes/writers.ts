@@ -1,0 +1,129 @@
+/** Clients that write to every store while nodes fail: see `writers.mjs`. They run on the control node. */
+import { ApplicationPod } from "../application-pod.ts";
+import { eventually } from "../eventually.ts";
+import { sql } from "../production/cluster.ts";
+import { pulumi } from "../stack.ts";
+
+export const stores = ["postgresql", "redis", "kafka", "typesense"] as const;
+/** What follows PostgreSQL's rows. */
+export const followers = ["events", "search"] as const;
+export const streams = [...stores, ...followers] as const;
+export type Stream = (typeof streams)[number];
+
+const collection = "search.collections.acknowledged";
+const settings = {
+  'kafka.topics["nx.written"].partitions': 3,
+  "kafka.storage": "5Gi",
+  [`${collection}.documents`]: "public.acknowledged_documents",
+  [`${collection}.fields[0].name`]: "number",
+  [`${collection}.fields[0].type`]: "int64",
+  [`${collection}.changes["public.acknowledged"]`]: "id",
+  // Leaves connections for the search workers.
+  "pgbouncer.defaultPoolSize": 16,
+};
+
+/** Adds the writers' topic and search collection to the stack's configuration. */
+export async function configureWriters(): Promise<void> {
+  const values = Object.entries(settings).map(([path, value]) => `--plaintext=bana-data-layer:${path}=${value}`);
+  await pulumi("config", "set-all", "--path", ...values);
+}
+
+/** When a write began, which is its id, and when it was acknowledged or arrived. Milliseconds since 1970. */
+interface Arrival {
+  readonly stream: Stream;
+  readonly id: number;
+  readonly at: number;
+}
+
+export class Writers {
+  readonly #pod = new ApplicationPod("writers", "nodes/writers.mjs");
+  readonly #arrivals: Arrival[] = [];
+  readonly #lastErrors: Record<string, string> = {};
+
+  /** Deploys what the writers need, and starts them. */
+  async deploy(): Promise<void> {
+    await configureWriters();
+    await pulumi("up", "--yes", "--skip-preview");
+    await this.start();
+  }
+
+  /** Needs a stack that was deployed after {@link configureWriters}. Resolves when every stream flows. */
+  async start(): Promise<void> {
+    await sql(`set role nx_seller_operator;
+      create table if not exists public.acknowledged (id bigint primary key);
+      create or replace view public.acknowledged_documents as select id, id as number from public.acknowledged`);
+    await this.#pod.start();
+    this.#pod.stream(["write"], {
+      onLine: (line) => {
+        const { stream, id, error } = JSON.parse(line) as { stream: Stream; id: number; error?: string };
+        if (error === undefined) this.#arrivals.push({ stream, id, at: Date.now() });
+        else this.#lastErrors[stream] = error;
+      },
+      onErrorLine: (line) => (this.#lastErrors["stderr"] = `${this.#lastErrors["stderr"] ?? ""}\n${line}`.slice(-1000)),
+    });
+    await this.flow();
+  }
+
+  remove(): Promise<void> {
+    return this.#pod.remove();
+  }
+
+  /** Waits until several writes that begin from now on have got through in each of these streams. */
+  async flow(wanted: readonly Stream[] = streams): Promise<void> {
+    const now = Date.now();
+    await eventually(
+      () => {
+        const stalled = wanted.filter((stream) => this.#of(stream).filter(({ id }) => id > now).length < 6);
+        if (stalled.length > 0) throw new Error(`stalled: ${stalled.join(", ")}; ${JSON.stringify(this.#lastErrors)}`);
+      },
+      { timeout: 240 },
+    );
+  }
+
+  /**
+   * Describes acknowledged writes that are missing in a store, in the events or in search, and events without a row.
+   * @param failures when nodes failed. Redis replicates asynchronously, and may lose the writes of the second before
+   */
+  async losses(...failures: readonly number[]): Promise<string[]> {
+    const now = Date.now();
+    await this.flow();
+    const events = this.#of("events").map(({ id }) => id);
+    const stored = JSON.parse(await this.#pod.run(["read"], { timeout: 120 })) as Record<Stream, number[]>;
+    const missing = (what: string, ids: readonly number[], found: readonly number[]) => {
+      const known = new Set(found);
+      return ids.filter((id) => !known.has(id)).map((id) => `${what}: ${new Date(id).toISOString()}`);
+    };
+    const mayBeLost = ({ stream, id }: Arrival) =>
+      stream === "redis" && failures.some((time) => id <= time && id > time - 1000);
+    const acknowledged = (store: Stream) =>
+      this.#of(store).flatMap((write) => (write.at < now && !mayBeLost(write) ? write.id : []));
+    return [
+      ...stores.flatMap((store) => missing(`lost in ${store}`, acknowledged(store), stored[store])),
+      ...missing("row without an event", acknowledged("postgresql"), events),
+      ...missing("row that is not searchable", acknowledged("postgresql"), stored.search),
+      ...missing("event without a row", events, stored.postgresql),
+    ];
+  }
+
+  /** The number of acknowledged writes. */
+  get acknowledged(): number {
+    return stores.flatMap((store) => this.#of(store)).length;
+  }
+
+  /** The longest time without an acknowledged write since then, in seconds. */
+  longestPause(store: (typeof stores)[number], since: number): number {
+    const times = [...this.#of(store).flatMap(({ at }) => (at > since ? at : [])), Date.now()];
+    return Math.max(...times.map((time, index) => time - (times[index - 1] ?? since))) / 1000;
+  }
+
+  /** The longest time from the acknowledgement of a row that was written since then until its arrival, in seconds. */
+  longestDelay(follower: (typeof followers)[number], since: number): number {
+    const arrivals = this.#of(follower);
+    const rows = this.#of("postgresql").filter(({ id }) => id > since);
+    return Math.max(...rows.map((row) => (arrivals.find(({ id }) => id >= row.id)?.at ?? Date.now()) - row.at)) / 1000;
+  }
+
+  #of(stream: Stream): Arrival[] {
+    return this.#arrivals.filter((arrival) => arrival.stream === stream);
+  }
+}

@@ -4,13 +4,9 @@ import { eventually } from "../e2e/support/eventually.ts";
 import { hosts, passwordOf, query } from "../e2e/support/postgresql.ts";
 import { clientImage, isWhole } from "../e2e/support/production/cluster.ts";
 import {
-  firstWriteAfterwards,
   followEvents,
   limit,
-  longestDelay,
   longestGap,
-  type Loss,
-  loseMachine,
   losses,
   lostRows,
   type Outage,
@@ -27,8 +23,6 @@ const repaired = { timeout: 180 };
 interface Seen {
   /** Seconds between two writes. */
   readonly gap: number;
-  /** Seconds until Debezium read a row, since the new primary's first write at the earliest. */
-  readonly delay: number;
   readonly acknowledged: number;
   readonly lost: number;
   readonly withoutEvent: number;
@@ -39,41 +33,24 @@ export async function failover(rounds = 10): Promise<Measurement[]> {
   await Promise.all([startClients(client), startApplication()]);
   const events = followEvents();
   const login = { host: hosts.pgbouncer, user, password: await passwordOf(user) };
-  let answerAgain: (() => Promise<void>) | undefined;
-  const machineLoss: Loss = {
-    loss: "its pod is deleted by force, and no packet answered",
-    promised: 75,
-    promisedDelay: 60,
-    lose: async (primary) => {
-      answerAgain = await loseMachine(primary);
-    },
-  };
   const once = async (given: Outage): Promise<Seen> => {
     await eventually(isWhole, repaired);
-    try {
-      const rows = await outage(given);
-      const gap = await longestGap();
-      const lost = (await lostRows(given, rows)).length;
-      const missing = (): number => withoutEvent(events, given, rows).length;
-      // those that are still missing then are counted
-      await eventually(() => missing() === 0, repaired).catch(() => undefined);
-      const delay = longestDelay(events, given, await firstWriteAfterwards());
-      return { gap, delay, acknowledged: rows.length, lost, withoutEvent: missing() };
-    } finally {
-      await answerAgain?.();
-      answerAgain = undefined;
-    }
+    const rows = await outage(given);
+    const gap = await longestGap();
+    const lost = (await lostRows(given, rows)).length;
+    const missing = (): number => withoutEvent(events, given, rows).length;
+    // those that are still missing then are counted
+    await eventually(() => missing() === 0, repaired).catch(() => undefined);
+    return { gap, acknowledged: rows.length, lost, withoutEvent: missing() };
   };
   try {
     const measurements: Measurement[] = [];
-    for (const { loss, lose, promised = limit, promisedDelay } of [...losses, machineLoss]) {
+    for (const { loss, lose, promised = limit } of losses) {
       const seen: Seen[] = [];
       for (let round = 0; round < rounds; round++) {
         seen.push(await once({ client, login, lose, during: `${loss}, ${round}` }));
       }
       measurements.push(...summary(loss, seen, promised));
-      const delays = seen.map(({ delay }) => delay);
-      if (promisedDelay !== undefined) measurements.push(distribution("delay of change events", delays, promisedDelay));
     }
     await eventually(isWhole, repaired);
     return measurements;

@@ -110,7 +110,7 @@ images cached) and the given parts, by default all:
   search        time from a commit until it is searchable, at 200 changes a second, also beside a changed category of 100,000
                 products; a rebuild of a million rows, compared with a plain import, and its memory, with one of ten thousand;
                 that time with 50 collections, compared with one, and their takeover by the other worker
-  failover      loss of PostgreSQL's primary in five ways, ten times each, while a client writes through the pooler:
+  failover      loss of PostgreSQL's primary in four ways, ten times each, while a client writes through the pooler:
                 time without writes, acknowledged rows that are lost, and those without a change event. Runs on a
                 cluster of stack ${production.stack} ("${production.name}")
   redis-failover  loss of a master of Redis, ten times, while a client writes: the same, on the same cluster

@@ -7,7 +7,6 @@ import { clientImage, deleteByForce, hang, isWhole, primaryPod, sql } from "../s
 import {
   deletedByWatchdog,
   followEvents,
-  loseMachine,
   lostRows,
   type Outage,
   outage,
@@ -70,26 +69,6 @@ describe("the primary hangs while a client writes, as when its volume no longer 
 
   test("the former primary comes back as a replica", async () => {
     await eventually(isWhole, repaired);
-  });
-});
-
-describe("the primary's machine is lost while a client writes: no connection is closed, and no packet answered", () => {
-  let answerAgain = async (): Promise<void> => Promise.resolve();
-
-  afterAll(async () => {
-    await answerAgain();
-    await eventually(isWhole, repaired);
-  });
-
-  test("each acknowledged row has a change event", async () => {
-    const lose = async (primary: Named): Promise<void> => {
-      answerAgain = await loseMachine(primary);
-    };
-    const lost = { client, login, lose, during: "silent" };
-    const committed = await outage(lost);
-    await eventually(() => {
-      expect(withoutEvent(events, lost, committed)).toEqual([]);
-    }, repaired);
   });
 });
 

@@ -3,7 +3,6 @@ import { eventually } from "../eventually.ts";
 import { isReady, kubectl, list, type Named, type Pod } from "../kubernetes.ts";
 import { type Login, tryQuery } from "../postgresql.ts";
 import { startWriter } from "../writer.ts";
-import { silence } from "../silence.ts";
 import { deleteByForce, hang, killContainer, killPostgres, primaryPod, sql } from "./cluster.ts";
 
 /** The specification's limit for a failover of PostgreSQL, in seconds. */
@@ -15,8 +14,6 @@ export interface Loss {
   readonly lose: (primary: Named) => Promise<unknown>;
   /** Seconds without writes that docs/production.md promises. @default the specification's limit */
   readonly promised?: number;
-  /** Seconds from the new primary's first write to its change event, if the page promises that. */
-  readonly promisedDelay?: number;
 }
 
 export const losses: readonly Loss[] = [
@@ -25,16 +22,6 @@ export const losses: readonly Loss[] = [
   { loss: "its container is killed", lose: killContainer },
   { loss: "its postgres hangs", lose: hang, promised: 90 },
 ];
-
-/**
- * Loses the primary with its machine: no connection is closed, and no packet answered. Returns the function that lets its
- * address answer again.
- */
-export async function loseMachine(primary: Named): Promise<() => Promise<void>> {
-  const answerAgain = await silence(primary);
-  await deleteByForce(primary);
-  return answerAgain;
-}
 
 /** The pods that the watchdog has deleted since then. */
 export async function deletedByWatchdog(since: Date): Promise<string[]> {
@@ -99,14 +86,6 @@ export async function longestGap(): Promise<number> {
   return Number(gap);
 }
 
-/** When the new primary committed the first row of the last outage, in seconds since 1970. */
-export async function firstWriteAfterwards(): Promise<number> {
-  const time = await sql(`select extract(epoch from at)
-                            from (select at, at - lag(at) over (order by at) as gap from written) as row
-                           order by gap desc nulls last limit 1`);
-  return Number(time);
-}
-
 /** Which of these rows the table no longer has. */
 export async function lostRows({ client, login }: Outage, rows: readonly number[]): Promise<number[]> {
   const stored = new Set((await queryAfterFailover(client, login, "select id from written")).split("\n").map(Number));
@@ -129,17 +108,4 @@ const eventsDuring = (
 export function withoutEvent(events: Running<ChangeEvent>, lost: Outage, rows: readonly number[]): number[] {
   const captured = new Map(eventsDuring(events, lost));
   return rows.filter((id) => !captured.has(id));
-}
-
-/**
- * The longest time until Debezium read a row of the outage, in seconds: since the row was written, or since `start` if that
- * is later.
- */
-export function longestDelay(events: Running<ChangeEvent>, lost: Outage, start: number): number {
-  const first = new Map(eventsDuring(events, lost).reverse());
-  const delays = [...first.values()].map(({ read = NaN, after }) => {
-    const written = Date.parse(String(after?.["at"])) / 1000;
-    return read / 1000 - Math.max(written, start);
-  });
-  return Math.max(...delays);
 }

@@ -141,8 +141,8 @@ async function follow(topic, take = () => undefined) {
         }));
         await take(events);
         for (const { row, event } of events) {
-          const { op = "tombstone", before, after, ts_ms: read } = event ?? {};
-          print({ key: row, op, before, after, read });
+          const { op = "tombstone", before, after } = event ?? {};
+          print({ key: row, op, before, after });
         }
         for (const { partition, offset } of messages) next[partition] = offset + 1n;
       }

@@ -12,8 +12,6 @@ export interface ChangeEvent {
   readonly op: string;
   readonly before?: Readonly<Record<string, unknown>> | null;
   readonly after?: Readonly<Record<string, unknown>> | null;
-  /** When Debezium read the change, in milliseconds since 1970. */
-  readonly read?: number;
 }
 
 /** Starts the pod that runs `cdc.mjs`, with the shared configuration and Secret of the application's services. */

@@ -229,7 +229,7 @@ ConfigMap nx-persistent/nx-postgresql-watchdog (not in staging):
     api.py: components/postgresql/cloudnative-pg/watchdog/api.py e3a960ebbe15
     hung_primary.py: components/postgresql/cloudnative-pg/watchdog/hung_primary.py b17768165768
     lost_primary.py: components/postgresql/cloudnative-pg/watchdog/lost_primary.py ee86050a7997
-    main.py: components/postgresql/cloudnative-pg/watchdog/main.py 7a19c1fb9b30
+    main.py: components/postgresql/cloudnative-pg/watchdog/main.py 17a2598fc900
     postgres.py: components/postgresql/cloudnative-pg/watchdog/postgres.py 716c4f2ab93d
   kind: ConfigMap
   metadata:
@@ -315,7 +315,7 @@ Deployment nx-persistent/nx-postgresql-watchdog (not in staging):
     template:
       metadata:
         annotations:
-          checksum/files: 9770b7031852d60236c2bc27ee44ab981b47c976c772627e4225b87d5589543a
+          checksum/files: 45362f05452705b943e342097d79f05bf11f7f9005e898b825d5c38732b256e5
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: nx-postgresql-watchdog

@@ -30,6 +30,7 @@ export class Watchdog {
   log = "";
   readonly #api: ApiServer;
   #process?: ChildProcess;
+  #closed?: Promise<unknown>;
 
   constructor(api: ApiServer) {
     this.#api = api;
@@ -60,6 +61,7 @@ export class Watchdog {
     this.#process = spawn("unshare", ["--mount", "/bin/sh", "-ec", inside, entryPath(image), tmpdir(), scripts], {
       env,
     });
+    this.#closed = once(this.#process, "close");
     for (const stream of [this.#process.stdout, this.#process.stderr]) {
       stream?.on("data", (text: Buffer) => {
         this.log += text.toString();
@@ -85,10 +87,8 @@ export class Watchdog {
   }
 
   async stop(): Promise<void> {
-    if (this.#process?.exitCode === null) {
-      this.#process.kill("SIGTERM");
-      await once(this.#process, "close");
-    }
+    this.#process?.kill("SIGTERM");
+    await this.#closed;
     this.#api.stop();
   }
 }

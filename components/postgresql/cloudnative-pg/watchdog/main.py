@@ -52,7 +52,8 @@ class Health(http.server.BaseHTTPRequestHandler):
 
 def main():
     sys.stdout.reconfigure(line_buffering=True)
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+    # Not sys.exit: Python ignores its exception if the signal arrives while a finalizer runs.
+    signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
     probes = http.server.HTTPServer(("", int(os.environ["PORT"])), Health)
     threading.Thread(target=probes.serve_forever, daemon=True).start()
     # In its own thread, since change events must not depend on the API server, nor a failover on a primary that hangs.

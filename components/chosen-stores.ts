@@ -2,6 +2,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi } from "./cluster/api.ts";
 import { backupStore, type ServerName, type Settings } from "./settings/index.ts";
+import { clientsOf } from "./settings/clients.ts";
 import { usesSearch } from "./settings/search.ts";
 import { captureUser, searchUser } from "./contract/names.ts";
 import type { KafkaStore, PostgresqlStore } from "./contract/stores.ts";
@@ -9,7 +10,7 @@ import { debezium } from "./debezium/endpoint.ts";
 import { connector } from "./debezium/pods.ts";
 import { Kafka } from "./kafka/statefulset/kafka.ts";
 import { StrimziKafka } from "./kafka/strimzi/kafka.ts";
-import { applicationUser } from "./kafka/user.ts";
+import { applicationUser, clientUser } from "./kafka/user.ts";
 import type { ExporterSettings } from "./kubernetes/exporter.ts";
 import { ImplementationMarker } from "./kubernetes/implementation-marker.ts";
 import type { VolumeClaims } from "./kubernetes/volume-claims.ts";
@@ -123,6 +124,7 @@ export function kafkaStore(
         },
       ]
     : [];
+  const clients = clientsOf(settings.clients, "kafka");
   if (implementation === "strimzi") {
     return new StrimziKafka(
       "nx-kafka",
@@ -138,6 +140,7 @@ export function kafkaStore(
         application,
         capture: { ...capture, topicPrefix: captureSettings.topicPrefix, worker: connector },
         readers,
+        clients,
         ...(exporters && { exporter: exporters.resources }),
       },
       afterMarker,
@@ -151,7 +154,7 @@ export function kafkaStore(
       pools,
       volumeClaims,
       application,
-      users: [capture, ...readers],
+      users: [capture, ...readers, ...clients.map(clientUser)],
       ...(exporters && { exporter: { settings: exporters, image: image(images.kafkaExporter) } }),
     },
     afterMarker,

@@ -3,17 +3,21 @@ import { resolveArgs, type DataLayerCreateArgs } from "./create-args.ts";
 import { inheritsProvider, namesProvider } from "./ownership/provider.ts";
 import { throwWithoutStack } from "./preflight/explained.ts";
 import { prepareDataLayer, type DataLayerArgs } from "./prepare.ts";
+import { clientsOf } from "./settings/clients.ts";
 import { monitoringInUse, storeInUse } from "./settings/index.ts";
 import { usesSearch } from "./settings/search.ts";
 import { kafkaStore, postgresqlStore } from "./chosen-stores.ts";
+import { ClientSecrets, storesToReconcile } from "./clients.ts";
 import { openClusterApi } from "./cluster/api.ts";
 import type { Connection } from "./contract/connection.ts";
 import { log, Refusal } from "./contract/messages.ts";
-import { captureUser, searchUser } from "./contract/names.ts";
+import { captureUser, readerRoles, searchUser } from "./contract/names.ts";
 import type { CaptureStore, KafkaStore, PostgresqlStore, RedisStore, SearchStore } from "./contract/stores.ts";
 import { Debezium } from "./debezium/debezium.ts";
+import { kafkaTrial } from "./kafka/trial.ts";
 import { exposeWithDomain } from "./kubernetes/dns-domain.ts";
 import { podAccounts } from "./kubernetes/pod-settings.ts";
+import { ServerTrial } from "./kubernetes/trial.ts";
 import { VolumeClaims } from "./kubernetes/volume-claims.ts";
 import { Monitoring } from "./monitoring/monitoring.ts";
 import { Namespaces, namespacesOf, operatorNamespacesOf } from "./namespaces.ts";
@@ -23,10 +27,14 @@ import { Operators } from "./operators/operators.ts";
 import { OwnershipMark } from "./ownership/mark.ts";
 import { Ownership } from "./ownership/ownership.ts";
 import { placementRules } from "./placement/rules.ts";
+import { PostgresqlReconcile } from "./postgresql/reconcile/reconcile.ts";
+import { postgresqlTrial } from "./postgresql/trial.ts";
 import { PlanCheck } from "./preflight/plan-check.ts";
 import { Redis } from "./redis/redis.ts";
+import { redisTrial } from "./redis/trial.ts";
 import { Search } from "./search/search.ts";
 import { SharedConfig } from "./shared-config.ts";
+import { TypesenseKeys } from "./typesense/keys/keys.ts";
 import { Typesense } from "./typesense/typesense.ts";
 import { courseOfUpdate } from "./update/course.ts";
 
@@ -106,15 +114,20 @@ export class DataLayer extends pulumi.ComponentResource {
     const names = namespacesOf(settings);
     const made = settings.cluster.givenNamespaces ? operatorNamespacesOf(settings) : names;
     const namespaces = new Namespaces("namespaces", { names: made, protect }, { ...own, dependsOn: allowed });
+    const reconciled = storesToReconcile(settings, args.reconcilers);
     const network = new Network(
       "network",
-      { namespaces: names, flows: flows(settings), dns: settings.cluster.dns },
+      { namespaces: names, flows: flows(settings, reconciled), dns: settings.cluster.dns },
       { ...own, dependsOn: [namespaces] },
     );
     const accounts = podAccounts(settings.pods, { ...own, dependsOn: [namespaces] });
     // No pod starts before the network policies, or without its account.
     const afterNetwork = { ...own, dependsOn: [namespaces, ...network.policies, ...accounts] };
     const operators = new Operators("operators", { manifests: args.manifests, settings, image, api }, afterNetwork);
+    const trials = [postgresqlTrial(settings), redisTrial(settings), kafkaTrial(settings)]
+      .filter((trial) => trial !== undefined)
+      .map((trial) => new ServerTrial({ ...trial, image: image(trial.image) }, pools.default, afterNetwork));
+    const afterTrials = { ...own, dependsOn: [...afterNetwork.dependsOn, ...trials] };
 
     const volumeClaims = new VolumeClaims({ storageClass, protect });
     const monitoring = monitoringInUse(settings.monitoring);
@@ -122,15 +135,15 @@ export class DataLayer extends pulumi.ComponentResource {
     const exporter = (reference: string) => exporters && { exporter: { settings: exporters, image: image(reference) } };
     const chosen = { settings, api, image, volumeClaims, exporters, network, operators };
     const live = { clusters: args.postgresqlClusters, primary: args.postgresqlPrimary };
-    this.postgresql = postgresqlStore(chosen, live, afterNetwork);
-    this.kafka = kafkaStore(chosen, afterNetwork);
+    this.postgresql = postgresqlStore(chosen, live, afterTrials);
+    this.kafka = kafkaStore(chosen, afterTrials);
     const objectStore = storeInUse(settings.objectStore);
     const backups = objectStore && {
       objectStore,
       rcloneImage: image(images.rclone),
       checked: this.postgresql.objectStoreChecked,
     };
-    this.redis = new Redis(
+    const redis = new Redis(
       "nx-redis",
       {
         settings: settings.redis,
@@ -139,9 +152,11 @@ export class DataLayer extends pulumi.ComponentResource {
         volumeClaims,
         ...(backups && { backups }),
         ...exporter(images.redisExporter),
+        ...(reconciled.includes("redis") && { clients: clientsOf(settings.clients, "redis") }),
       },
-      afterNetwork,
+      afterTrials,
     );
+    this.redis = redis;
     this.debezium = new Debezium(
       "nx-debezium",
       {
@@ -155,7 +170,7 @@ export class DataLayer extends pulumi.ComponentResource {
         kafkaUser: this.kafka.user(captureUser),
         isUrgent: usesSearch(settings),
       },
-      afterNetwork,
+      afterTrials,
     );
     this.typesense = new Typesense(
       "nx-typesense",
@@ -167,7 +182,7 @@ export class DataLayer extends pulumi.ComponentResource {
         ...(backups && { backups }),
         ...exporter(images.typesenseExporter),
       },
-      afterNetwork,
+      afterTrials,
     );
     const search = usesSearch(settings)
       ? [
@@ -184,10 +199,40 @@ export class DataLayer extends pulumi.ComponentResource {
               capture: this.debezium,
               topicPrefix: settings.debezium.topicPrefix,
             },
-            afterNetwork,
+            afterTrials,
           ),
         ]
       : [];
+
+    const roles =
+      reconciled.includes("postgresql") &&
+      new PostgresqlReconcile(
+        {
+          settings: settings.postgresql,
+          clients: clientsOf(settings.clients, "postgresql"),
+          postgresql: this.postgresql,
+          ownRoles: [readerRoles.capture, ...search.map(() => readerRoles.search)],
+          image: image(images.postgresql),
+          pool: pools.default,
+        },
+        // Their Jobs create those roles, and grant rights on the same tables.
+        { ...own, dependsOn: [this.debezium, ...search] },
+      );
+    const keys =
+      reconciled.includes("typesense") &&
+      new TypesenseKeys(
+        {
+          clients: clientsOf(settings.clients, "typesense"),
+          adminKey: this.typesense.apiKey,
+          image: image(images.node),
+          pool: pools.default,
+        },
+        { ...own, dependsOn: [this.typesense] },
+      );
+    if (Object.keys(settings.clients).length > 0) {
+      const logins = { postgresql: roles, redis, typesense: keys };
+      new ClientSecrets("clients", { clients: settings.clients, layer: this, logins }, afterTrials);
+    }
 
     const stores = [this.postgresql, this.redis, this.kafka, this.typesense];
     if (monitoring) {

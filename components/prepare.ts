@@ -1,7 +1,9 @@
 /** What comes before `new DataLayer`: the settings, the manifests of operators, and what the cluster has. */
 import type * as pulumi from "@pulumi/pulumi";
 import { openClusterApi, type ClusterApi } from "./cluster/api.ts";
+import { findReconcilers } from "./clients.ts";
 import { log } from "./contract/messages.ts";
+import type { ReconciledStore } from "./contract/reconcilers.ts";
 import { capture } from "./debezium/capture/pods.ts";
 import { applicationUser } from "./kafka/user.ts";
 import { observeObjects, type ObservedObjects } from "./update/repairs.ts";
@@ -39,6 +41,8 @@ export interface DataLayerArgs {
   readonly found: LiveLayer;
   /** The objects of a layer that runs. @default none is repaired */
   readonly observed?: ObservedObjects;
+  /** The stores whose reconciler runs already. @default none */
+  readonly reconcilers?: readonly ReconciledStore[];
   /** Which pods must be on different nodes. @default they only prefer it */
   readonly placement?: Placement;
   /** The cluster that the layer's objects are compared with before any of them is registered. @default they are not compared */
@@ -98,6 +102,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
   for (const text of placement.warnings) await log.warn(text);
   // Before the first update has marked the cluster, the state has nothing that could differ from it.
   const observed = found.owner ? { ...objects, Cluster: [...postgresqlClusters.values()] } : {};
+  const reconcilers = await findReconcilers(found);
   kubeconfig ??= providerKubeconfig(context);
   return {
     settings,
@@ -108,6 +113,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
     postgresqlPrimary,
     found,
     observed,
+    reconcilers,
     placement,
     cluster,
   };

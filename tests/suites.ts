@@ -19,6 +19,14 @@ export const policyTests = "policies";
 
 const production = (...files: readonly string[]) => files.map((file) => `production/${file}`);
 
+const ofClients = [
+  "components/clients.ts",
+  "components/postgresql/reconcile",
+  "components/redis/logins",
+  "components/typesense/keys",
+];
+const ofParameters = ["components/kubernetes/trial.ts", "docs/parameters-and-clients.md"];
+
 export const suites: readonly Suite[] = [
   {
     name: "core",
@@ -78,7 +86,13 @@ export const suites: readonly Suite[] = [
     name: "local-updates",
     stack: "local",
     files: ["interrupted-up", "refused-pods", "wrong-image"],
-    covers: ["components/kubernetes", "tools/launcher/pulumi"],
+    covers: ["components/kubernetes", "components/update", "components/workarounds", "tools/launcher/pulumi"],
+  },
+  {
+    name: "local-settings",
+    stack: "local",
+    files: ["client-rights", "server-parameters"],
+    covers: [...ofClients, ...ofParameters],
   },
   {
     name: "local-nodes",
@@ -159,6 +173,18 @@ export const suites: readonly Suite[] = [
     stack: "local-production",
     files: production("search", "monitoring"),
     covers: ["components/search", "components/monitoring"],
+  },
+  {
+    name: "production-clients",
+    stack: "local-production",
+    files: production("client-rights"),
+    covers: ofClients,
+  },
+  {
+    name: "production-parameters",
+    stack: "local-production",
+    files: production("server-parameters"),
+    covers: ofParameters,
   },
   {
     name: "production-nodes",

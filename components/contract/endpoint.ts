@@ -17,7 +17,7 @@ export function withService<const Pods extends Endpoint>(name: string, port: num
   return { ...end, name, host: serviceHost(name, end.namespace), port };
 }
 
-/** Pods in another namespace, such as an operator or Prometheus. This program creates no policies there. */
+/** Pods in another namespace, such as an operator or Prometheus. This program creates no policies there unasked. */
 export interface ForeignPods {
   readonly foreignNamespace: string;
   /** Labels that select the pods; {} selects all pods of the namespace. */

@@ -5,6 +5,9 @@ export { operatorsNamespace, strimziNamespace };
 /** BANA's namespaces, all with restricted Pod Security and default-deny network policies. */
 export const namespaces = ["nx-backend", "nx-app", "nx-persistent", "nx-broker", "nx-search", "nx-internal"] as const;
 
+export const isOwnNamespace = (name: string): name is (typeof namespaces)[number] =>
+  (namespaces as readonly string[]).includes(name);
+
 /** Namespace of cert-manager, if this program installs it. */
 export const certManagerNamespace = "cert-manager" as const;
 
@@ -16,6 +19,9 @@ export const captureUser = "nx.debezium";
 
 /** Kafka's user for the search workers. */
 export const searchUser = "nx.search-worker";
+
+/** PostgreSQL's roles for Debezium and for the search workers. */
+export const readerRoles = { capture: "cdc_user", search: "search_user" } as const;
 
 /** Labels of every object of the data layer. */
 export const commonLabels = {

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { ClientOf } from "../settings/clients.ts";
 import { CredentialSecret, type CredentialSecretArgs } from "../passwords/credential-secret.ts";
 
 /** SASL mechanism of clients. */
@@ -18,6 +19,13 @@ export const loginModule = (username: string, password: string): string => {
 };
 
 export type KafkaUserArgs = Omit<CredentialSecretArgs, "keys">;
+
+/** The user of one of the setting `clients`. Its Secret is beside the brokers; the client gets a copy. */
+export const clientUser = ({ name, passwordVersion }: ClientOf<"kafka">): KafkaUserArgs => ({
+  username: name,
+  namespace: "nx-broker",
+  passwordVersion,
+});
 
 /** A user's generated password, and its Secret for clients (keys named as in Strimzi and Kafka's client options). */
 export class KafkaUser extends CredentialSecret {

@@ -9,6 +9,8 @@ export interface InitJobArgs {
   readonly pod: JobPodArgs;
   /** Overall deadline in seconds, retries included. @default 900 */
   readonly deadline?: number;
+  /** Attempts after the first. @default 3 */
+  readonly retries?: number;
 }
 
 /**
@@ -16,12 +18,12 @@ export interface InitJobArgs {
  * It has no TTL: a refresh would find the deleted Job missing, and the next `up` would run it again.
  */
 export function initJob(name: string, args: InitJobArgs, opts: pulumi.CustomResourceOptions): k8s.batch.v1.Job {
-  const { namespace, pod, deadline = 900 } = args;
+  const { namespace, pod, deadline = 900, retries = 3 } = args;
   return new k8s.batch.v1.Job(
     name,
     {
       metadata: { name, namespace, labels: { ...commonLabels, ...pod.labels } },
-      spec: { backoffLimit: 3, activeDeadlineSeconds: deadline, template: restrictedJobPod(pod) },
+      spec: { backoffLimit: retries, activeDeadlineSeconds: deadline, template: restrictedJobPod(pod) },
     },
     {
       ...opts,

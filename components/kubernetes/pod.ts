@@ -74,6 +74,9 @@ export interface JobPodArgs extends BasePodArgs {
   readonly keepFailed?: boolean;
 }
 
+/** Text for an argument or a variable of a container, in which Kubernetes reads `$$` as `$`. */
+export const literal = (text: string): string => text.replaceAll("$", () => "$$");
+
 /** An emptyDir on the node's disk. */
 export const scratch = (size: string): Volume => ({ emptyDir: { sizeLimit: size } });
 

@@ -28,9 +28,10 @@ interface Reason {
   readonly reason: string;
 }
 
-/** An allowed connection between our namespaces: an egress policy at the client, an ingress policy at the server. */
+/** An allowed connection between pods: an egress policy at the client, an ingress policy at the server. */
 interface InternalFlow extends Reason {
-  readonly from: Ours;
+  /** Pods of others only if their owner has asked for the policy. */
+  readonly from: Ours | ForeignPods;
   readonly to: Endpoint;
   /** Name of the policy in the client's namespace. */
   readonly egress: string;
@@ -56,3 +57,5 @@ interface IncomingFlow extends Reason {
 export type Flow = InternalFlow | OutgoingFlow | IncomingFlow;
 
 export const isOurs = (end: Ours | Foreign): end is Ours => "namespace" in end;
+
+export const namespaceOf = (end: Ours | ForeignPods): string => (isOurs(end) ? end.namespace : end.foreignNamespace);

@@ -1,16 +1,19 @@
 import { backupStore, storeInUse, type BackupJobSettings, type Settings } from "../settings/index.ts";
 import { usesSearch } from "../settings/search.ts";
-import { backend, only, type Endpoint } from "../contract/endpoint.ts";
+import { backend, only } from "../contract/endpoint.ts";
+import type { ReconciledStore } from "../contract/reconcilers.ts";
 import { captureInit } from "../debezium/capture/endpoint.ts";
 import { kafka } from "../kafka/statefulset/endpoint.ts";
 import { brokers } from "../kafka/strimzi/endpoints.ts";
 import { installsCertManager } from "../operators/installed.ts";
-import { primary as primaryOfCluster } from "../postgresql/cloudnative-pg/endpoints.ts";
+import { poolers, primary as primaryOfCluster } from "../postgresql/cloudnative-pg/endpoints.ts";
 import { primary as primaryServer } from "../postgresql/statefulset/endpoints.ts";
+import { pgbouncer } from "../postgresql/statefulset/pooler/endpoint.ts";
 import { internet } from "./addresses.ts";
 import { kafkaFlows, redisFlows, searchFlows } from "./authenticated-flows.ts";
 import { redisBackupFlows, typesenseBackupFlows } from "./backup-flows.ts";
 import { certManagerFlows } from "./cert-manager-flows.ts";
+import { clientFlows, reconcilerFlows, type ClientEnds } from "./client-flows.ts";
 import { backendToInstances, cloudNativePgFlows, type CloudNativePgFlowSettings } from "./cloudnative-pg-flows.ts";
 import { objectStore, storeAccess } from "./ends.ts";
 import type { Applications, Flow } from "./flow.ts";
@@ -38,6 +41,7 @@ export interface FlowSettings extends Omit<CloudNativePgFlowSettings, "objectSto
   readonly debezium: Pick<Settings["debezium"], "workers">;
   readonly search: Pick<Settings["search"], "collections">;
   readonly redis: BacksUp;
+  readonly clients: Settings["clients"];
   readonly monitoring: MonitoringFlowSettings["monitoring"];
 }
 
@@ -45,10 +49,17 @@ export interface FlowSettings extends Omit<CloudNativePgFlowSettings, "objectSto
  * All allowed connections; everything else is denied. Policy names are the specification's. Flows that name the same
  * policy in the same namespace are merged. Ports are container ports: policies apply after the translation of Service
  * ports.
+ *
+ * @param reconciled the stores that have a reconciler
  */
-export function flows(settings: FlowSettings): readonly Flow[] {
+export function flows(settings: FlowSettings, reconciled: readonly ReconciledStore[] = []): readonly Flow[] {
   const onOperator = settings.postgresql.implementation === "cloudnative-pg";
   const primary = onOperator ? primaryOfCluster : primaryServer;
+  const ends = {
+    primary,
+    poolers: onOperator ? only(poolers, "pgbouncer") : pgbouncer,
+    brokers: settings.kafka.implementation === "strimzi" ? brokers : only(kafka, "client"),
+  };
   return [
     ...postgresqlFlows(settings),
     {
@@ -60,7 +71,9 @@ export function flows(settings: FlowSettings): readonly Flow[] {
     },
     ...brokerFlows(settings),
     ...backupFlows(settings),
-    ...flowsOfSearch(settings, primary),
+    ...flowsOfSearch(settings, ends),
+    ...clientFlows(settings.clients, ends),
+    ...reconcilerFlows(reconciled, ends),
     ...monitoringFlows(settings),
     {
       from: backend,
@@ -110,13 +123,8 @@ function backupFlows({ redis, typesense, objectStore: given }: FlowSettings): re
 }
 
 /** Connections of Typesense, Debezium and the search workers. */
-function flowsOfSearch(settings: FlowSettings, primary: Endpoint): readonly Flow[] {
-  const ends = {
-    primary,
-    brokers: settings.kafka.implementation === "strimzi" ? brokers : only(kafka, "client"),
-    nodes: settings.typesense.replicas,
-    workers: settings.debezium.workers,
-  };
+function flowsOfSearch(settings: FlowSettings, stores: ClientEnds): readonly Flow[] {
+  const ends = { ...stores, nodes: settings.typesense.replicas, workers: settings.debezium.workers };
   return [
     ...(isSpecified(settings) ? specifiedSearchFlows(ends) : searchFlows(ends)),
     ...(usesSearch(settings) ? searchWorkerFlows(ends) : []),

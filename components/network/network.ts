@@ -4,7 +4,7 @@ import type { Settings } from "../settings/index.ts";
 import { commonLabels, type Namespace } from "../contract/names.ts";
 import { storeCheck } from "../postgresql/cloudnative-pg/endpoints.ts";
 import type { Flow } from "./flow.ts";
-import { basePolicies, policiesFor, type Policy } from "./policies.ts";
+import { basePolicies, foreignDnsPolicies, policiesFor, type Policy } from "./policies.ts";
 
 export interface NetworkArgs {
   /** The namespaces of this program. */
@@ -38,7 +38,10 @@ export class Network extends pulumi.ComponentResource {
     const check = flows.find(({ from }) => from === storeCheck);
     const later = check ? flows.filter((flow) => flow !== check && isToObjectStore(flow)) : [];
     const first = flows.filter((flow) => !later.includes(flow));
-    this.policies = make([...basePolicies(namespaces, dns), ...policiesFor(first)], []);
+    this.policies = make(
+      [...basePolicies(namespaces, dns), ...foreignDnsPolicies(flows, dns), ...policiesFor(first)],
+      [],
+    );
     this.allowStore = (checked) => make(policiesFor(later), [checked]);
     this.registerOutputs();
   }

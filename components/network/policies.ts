@@ -2,7 +2,7 @@ import type * as k8s from "@pulumi/kubernetes";
 import type { Settings } from "../settings/index.ts";
 import type { ForeignPods } from "../contract/endpoint.ts";
 import type { Namespace } from "../contract/names.ts";
-import type { Flow, Foreign, Ours } from "./flow.ts";
+import { isOurs, namespaceOf, type Flow, type Foreign, type Ours } from "./flow.ts";
 
 type Selector = k8s.types.input.meta.v1.LabelSelector;
 type Spec = k8s.types.input.networking.v1.NetworkPolicySpec;
@@ -17,7 +17,7 @@ type Dns = Settings["cluster"]["dns"];
 /** A NetworkPolicy before it becomes a resource. */
 export interface Policy {
   readonly name: string;
-  readonly namespace: Namespace;
+  readonly namespace: string;
   readonly spec: Spec;
 }
 
@@ -28,7 +28,7 @@ interface Rule {
 
 /** The pods that a policy selects. */
 interface Pods {
-  readonly namespace: Namespace;
+  readonly namespace: string;
   readonly selector: Selector;
 }
 
@@ -44,7 +44,10 @@ function selectorOf(end: Ours | ForeignPods): Selector {
   return Object.keys(end.pods).length === 0 ? {} : { matchLabels: end.pods };
 }
 
-const podsOf = (end: Ours): Pods => ({ namespace: end.namespace, selector: selectorOf(end) });
+const podsOf = (end: Ours | ForeignPods): Pods => ({
+  namespace: namespaceOf(end),
+  selector: selectorOf(end),
+});
 
 const inNamespace = (namespace: string) => ({ matchLabels: { "kubernetes.io/metadata.name": namespace } });
 
@@ -52,10 +55,10 @@ function peers(end: Ours | Foreign): Peer[] {
   if ("cidrs" in end) {
     return end.cidrs.map((cidr) => ({ ipBlock: { cidr, ...(end.except.length > 0 && { except: [...end.except] }) } }));
   }
-  const selector = selectorOf(end);
+  const { namespace, selector } = podsOf(end);
   return [
     {
-      namespaceSelector: inNamespace("namespace" in end ? end.namespace : end.foreignNamespace),
+      namespaceSelector: inNamespace(namespace),
       ...(Object.keys(selector).length > 0 && { podSelector: selector }),
     },
   ];
@@ -110,20 +113,30 @@ export function policiesFor(flows: readonly Flow[]): Policy[] {
 const dnsPorts = (ports: readonly number[]): Port[] =>
   ports.flatMap((port) => ["UDP", "TCP"].map((protocol) => ({ protocol, port })));
 
+const dnsSpec = (podSelector: Selector, resolver: Dns): Spec => ({
+  podSelector,
+  policyTypes: ["Egress"],
+  egress: [
+    { to: [{ namespaceSelector: inNamespace(resolver.namespace) }], ports: dnsPorts(resolver.ports) },
+    ...(resolver.cidrs.length > 0
+      ? [{ to: resolver.cidrs.map((cidr) => ({ ipBlock: { cidr } })), ports: dnsPorts([53]) }]
+      : []),
+  ],
+});
+
 /** The policies of each of these namespaces: deny all traffic, except egress to the cluster's DNS. */
-export function basePolicies(namespaces: readonly Namespace[], resolver: Dns): Policy[] {
-  const dns: Spec = {
-    podSelector: {},
-    policyTypes: ["Egress"],
-    egress: [
-      { to: [{ namespaceSelector: inNamespace(resolver.namespace) }], ports: dnsPorts(resolver.ports) },
-      ...(resolver.cidrs.length > 0
-        ? [{ to: resolver.cidrs.map((cidr) => ({ ipBlock: { cidr } })), ports: dnsPorts([53]) }]
-        : []),
-    ],
-  };
-  return namespaces.flatMap((namespace) => [
+export const basePolicies = (namespaces: readonly Namespace[], resolver: Dns): Policy[] =>
+  namespaces.flatMap((namespace) => [
     { name: "default-deny-all", namespace, spec: { podSelector: {}, policyTypes: ["Ingress", "Egress"] } },
-    { name: "allow-dns", namespace, spec: dns },
+    { name: "allow-dns", namespace, spec: dnsSpec({}, resolver) },
   ]);
-}
+
+/** Pods of others that get an egress policy must also resolve the names of the stores. */
+export const foreignDnsPolicies = (flows: readonly Flow[], resolver: Dns): Policy[] => {
+  const policies = flows.flatMap((flow) => {
+    if (!("egress" in flow) || isOurs(flow.from)) return [];
+    const { namespace, selector } = podsOf(flow.from);
+    return [{ name: `${flow.egress}.dns`, namespace, spec: dnsSpec(selector, resolver) }];
+  });
+  return [...new Map(policies.map((policy) => [policy.name, policy])).values()];
+};

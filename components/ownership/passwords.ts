@@ -24,9 +24,9 @@ const ownUser = `(${captureUser}|${searchUser})`.replaceAll(".", "\\.");
 /** With these, the applications log in: they are where others have made the Secrets of the stores. */
 const variables: readonly (readonly [resource: RegExp, variable: string])[] = [
   [/^nx-postgresql-app-secret-/, "APP_ENV_POSTGRES_PASSWORD"],
-  [/^nx-redis-/, "APP_ENV_CACHE_REDIS_PASSWORD"],
+  [/^nx-redis-password$/, "APP_ENV_CACHE_REDIS_PASSWORD"],
   [new RegExp(`^nx-kafka-user-(?!${ownUser}-password$)nx\\.`), "APP_ENV_KAFKA_SASL_PASSWORD"],
-  [/^nx-typesense-/, "APP_ENV_TYPESENSE_API_KEY"],
+  [/^nx-typesense-secret-password$/, "APP_ENV_TYPESENSE_API_KEY"],
 ];
 
 const placeOf = (resource: string): Place =>

@@ -1,13 +1,12 @@
 import type { PostgresqlSettings } from "../settings/index.ts";
+import { walReaders } from "../settings/postgresql-parameters.ts";
+import { literal } from "../kubernetes/pod.ts";
 
 /**
  * Time zone of the servers (specification), and of the applications: `now()` in a `timestamp` column, which has no time
  * zone, is this zone's wall clock.
  */
 export const timezone = "Asia/Ho_Chi_Minh";
-
-/** The specification's ten, or what more servers need: one for each replica, one for Debezium, and two for a clone. */
-const walReaders = ({ instances }: PostgresqlSettings) => Math.max(10, instances + 2);
 
 /** The specification's parameters of a primary, but those that depend on who runs the server. */
 export const specified = (settings: PostgresqlSettings) => ({
@@ -38,3 +37,25 @@ export const vanishedClients = {
   tcp_keepalives_count: 8,
   tcp_user_timeout: "5min",
 };
+
+const isTimeout = ([name]: readonly [string, string]) =>
+  /^(statement|transaction|lock|idle_session|idle_in_transaction_session)_timeout$/.test(name);
+
+/** Those of `postgresql.parameters` that the servers start with. */
+export const declaredParameters = ({ parameters }: PostgresqlSettings): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.entries(parameters).filter((entry) => !isTimeout(entry)));
+
+/** The others, which become defaults of all roles: in a server's configuration they would also end the layer's own sessions. */
+export const declaredTimeouts = ({ parameters }: PostgresqlSettings): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.entries(parameters).filter(isTimeout));
+
+/** `shared_preload_libraries` by CloudNativePG's rule: one of its parameters loads a library. */
+export const preloadedLibraries = ({ parameters }: PostgresqlSettings): string =>
+  [
+    "pg_stat_statements",
+    ...["auto_explain", "pgaudit"].filter((name) => Object.keys(parameters).some((key) => key.startsWith(`${name}.`))),
+  ].join(",");
+
+/** Parameters as arguments of `postgres`. */
+export const asArguments = (parameters: Readonly<Record<string, string | number>>): string[] =>
+  Object.entries(parameters).flatMap(([name, value]) => ["-c", literal(`${name}=${value}`)]);

@@ -11,6 +11,7 @@ import { checkRequirements } from "../operators/requirements.ts";
 import { checkInstalls } from "../operators/second-install.ts";
 import { checkApiServer, checkCilium } from "./api-server.ts";
 import { checkCapture } from "./capture.ts";
+import { checkClients } from "./clients.ts";
 import { checkCloudNativePgVersion } from "./cloudnative-pg-version.ts";
 import { checkDns, checkDnsPods } from "./dns.ts";
 import { checkKafkaRetention } from "./kafka-retention.ts";
@@ -21,6 +22,7 @@ import { checkNodes } from "./nodes.ts";
 import { checkPlatform } from "./platform.ts";
 import { checkPostgresqlVersion } from "./postgresql-version.ts";
 import { checkPriorityClass } from "./priority-class.ts";
+import { checkRedisEviction } from "./redis-eviction.ts";
 import { checkSecrets } from "./secrets.ts";
 import { checkSingleServer } from "./single-server.ts";
 import { checkStorage } from "./storage.ts";
@@ -44,6 +46,8 @@ const checks: readonly Check[] = [
   checkSingleServer,
   checkCapture,
   checkKafkaRetention,
+  checkRedisEviction,
+  checkClients,
   checkApiServer,
   checkCilium,
   checkDns,

@@ -1,15 +1,14 @@
 import * as k8s from "@pulumi/kubernetes";
-import * as pulumi from "@pulumi/pulumi";
+import type * as pulumi from "@pulumi/pulumi";
 import { exporterPod, type ExporterSettings } from "../kubernetes/exporter.ts";
 import { disruptionBudget, metadataOf } from "../kubernetes/objects.ts";
 import { CredentialSecret } from "../passwords/credential-secret.ts";
-import { sha256 } from "../passwords/digest.ts";
 import { redis, redisExporter } from "./endpoint.ts";
 
 const name = redisExporter.pods["app.kubernetes.io/name"];
 
 /** What the login may do. `CONFIG GET` would show it the passwords, and `SLOWLOG GET` what applications write. */
-const permissions = "+info +cluster|info +slowlog|len +latency|latest +latency|histogram";
+export const metricsPermissions = "+info +cluster|info +slowlog|len +latency|latest +latency|histogram";
 
 export interface RedisExporterArgs {
   readonly settings: ExporterSettings;
@@ -18,16 +17,12 @@ export interface RedisExporterArgs {
 
 /** The exporters' login. Nodes learn it from their own Secret, without a restart: see ready.sh. */
 export class MetricsLogin extends CredentialSecret {
-  /** The user and its permissions as `ACL SETUSER` reads them, with a digest in place of the password. */
-  readonly rules: pulumi.Output<string>;
-
   constructor({ settings }: RedisExporterArgs, opts: pulumi.ComponentResourceOptions) {
     const username = "nx_metrics";
     const { namespace } = redisExporter;
     const { passwordVersion } = settings;
     const secret = { username, namespace, passwordVersion, keys: () => ({}) };
     super("bana:data:RedisMetricsLogin", "nx-redis-metrics-secret", secret, opts);
-    this.rules = pulumi.interpolate`${username} reset on #${this.password.apply(sha256)} ${permissions}`;
   }
 }
 

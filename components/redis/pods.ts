@@ -2,7 +2,7 @@ import type { NodePool, RedisSettings } from "../settings/index.ts";
 import type { Connection } from "../contract/connection.ts";
 import { serviceHost } from "../contract/names.ts";
 import type { Files } from "../kubernetes/config-files.ts";
-import { configFiles, inMemory, secretFiles, type JobPodArgs, type PodArgs } from "../kubernetes/pod.ts";
+import { configFiles, inMemory, literal, secretFiles, type JobPodArgs, type PodArgs } from "../kubernetes/pod.ts";
 import { podHosts } from "../kubernetes/stateful-set.ts";
 import { podCount, redis, redisInit } from "./endpoint.ts";
 
@@ -62,9 +62,14 @@ export const durability = ({ minReplicasToWrite }: RedisSettings): Files => ({
   "min-replicas-to-write": `${minReplicasToWrite}\n`,
 });
 
-/** Arguments of redis-server, without the password. */
-export const serverArguments = (settings: RedisSettings): string[] =>
-  options({ ...specified(settings), ...departures });
+/** `redis.config` as arguments of redis-server. */
+export const declaredArguments = ({ config }: RedisSettings): string[] => options(config).map(literal);
+
+/** Arguments of redis-server, without the password. The last value of an option counts. */
+export const serverArguments = (settings: RedisSettings): string[] => [
+  ...options({ ...specified(settings), ...departures }),
+  ...declaredArguments(settings),
+];
 
 const shell = (script: string) => ["sh", `${scripts}/${script}`];
 
@@ -135,21 +140,29 @@ export function nodePod({ settings, image, pool, checksums }: NodePodArgs): PodA
   };
 }
 
-/** The pod of the Job that forms the cluster. */
-export function initPod({ image, pool, checksums }: Omit<NodePodArgs, "settings">): JobPodArgs {
+export interface RedisJobArgs extends Omit<NodePodArgs, "settings"> {
+  /** Of the container, and of its script. */
+  readonly name: string;
+  /** ConfigMap with the scripts. @default that of the nodes */
+  readonly scriptsName?: string;
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+/** The pod of a Job that works on the nodes. */
+export function jobPod({ image, pool, checksums, name, scriptsName = redis.name, env }: RedisJobArgs): JobPodArgs {
   return {
     labels: redisInit.pods,
     checksums,
     pool,
     uid: redis.uid,
     gracePeriod: 30,
-    volumes,
+    volumes: { ...volumes, scripts: configFiles(scriptsName) },
     initContainers: [],
     container: {
-      name: "cluster-init",
+      name,
       image,
-      command: shell("cluster-init.sh"),
-      env: environment,
+      command: shell(`${name}.sh`),
+      env: { ...environment, ...env },
       mounts: { scripts, credentials },
       resources: { requests: { cpu: "50m", memory: "32Mi" }, limits: { cpu: "500m", memory: "128Mi" } },
     },

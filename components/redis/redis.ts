@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
+import type { ClientOf } from "../settings/clients.ts";
 import type { RedisSettings, Settings } from "../settings/index.ts";
 import { connectionTo, credentialFor, type Connection } from "../contract/connection.ts";
 import { inUri, type Credential } from "../contract/credential.ts";
@@ -11,11 +12,13 @@ import { service } from "../kubernetes/service.ts";
 import { statefulSet } from "../kubernetes/stateful-set.ts";
 import type { VolumeClaims } from "../kubernetes/volume-claims.ts";
 import type { Destination } from "../object-store/transfer.ts";
+import { ClientLogin } from "../passwords/client-login.ts";
 import { generatedPassword } from "../passwords/generated-password.ts";
 import { RedisBackups } from "./backup/redis-backups.ts";
 import { podCount, redis } from "./endpoint.ts";
-import { MetricsLogin, redisExporters, type RedisExporterArgs } from "./exporter.ts";
-import { clusterCheck, declaration, durability, initName, initPod, nodeAddresses, nodePod } from "./pods.ts";
+import { MetricsLogin, metricsPermissions, redisExporters, type RedisExporterArgs } from "./exporter.ts";
+import { clientPermissions, loginsFile, loginsJob } from "./logins/logins.ts";
+import { clusterCheck, declaration, durability, initName, jobPod, nodeAddresses, nodePod } from "./pods.ts";
 
 /**
  * Scripts are in folders by who runs them: a `node`, the init `job`, or an `admin`. All three carry out the same `plan`, a node when
@@ -33,7 +36,17 @@ export interface RedisArgs {
   readonly backups?: Destination;
   /** @default no metrics */
   readonly exporter?: RedisExporterArgs;
+  /** Empty once the last one is removed. @default there never was one */
+  readonly clients?: readonly ClientOf<"redis">[];
 }
+
+/** The same variables for each use that the applications have of Redis. */
+export const redisVariables = <T>(values: Readonly<Record<string, T>>): Record<string, T> =>
+  Object.fromEntries(
+    ["CACHE", "BULLMQ", "WEBSOCKET"].flatMap((use) =>
+      Object.entries(values).map(([key, value]) => [`APP_ENV_${use}_REDIS_${key}`, value]),
+    ),
+  );
 
 /** A Redis Cluster: one StatefulSet with all masters and replicas, and the Job that forms the cluster. */
 export class Redis extends pulumi.ComponentResource implements RedisStore {
@@ -41,6 +54,7 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
   readonly credential: Credential;
   readonly connections: readonly Connection[];
   readonly sharedVariables: SharedVariables;
+  readonly logins: readonly ClientLogin[];
 
   constructor(name: string, args: RedisArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Redis", name, {}, opts);
@@ -51,6 +65,12 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
 
     const password = generatedPassword(redis.name, settings.passwordVersion, own);
     const metrics = exporter && new MetricsLogin(exporter, own);
+    const clients = (args.clients ?? []).map((client) => ({
+      credential: new ClientLogin({ store: "redis", namespace }, client, own),
+      permissions: clientPermissions(client.rights.prefixes),
+    }));
+    this.logins = clients.map(({ credential }) => credential);
+    const logins = [...(metrics ? [{ credential: metrics, permissions: metricsPermissions }] : []), ...clients];
     const login = {
       REDIS_PASSWORD: password.value,
       username: "default",
@@ -58,7 +78,7 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
       host,
       port: String(port),
       uri: pulumi.interpolate`redis://default:${inUri(password.value)}@${host}:${port}`,
-      ...(metrics && { "metrics-login": metrics.rules }),
+      ...(logins.length > 0 && { logins: loginsFile(logins) }),
     };
     const secret = opaqueSecret(redis.secret, redis, login, own);
     const common = read(".", "common.sh");
@@ -66,6 +86,7 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
     // A change of the first restarts the nodes, of the second runs the Job again. The others are read when they are needed.
     const nodeScripts = {
       ...common,
+      ...read("logins", "logins.sh"),
       ...read("node", "node.sh", "start.sh", "alive.sh", "ready.sh", "tend.sh", "stop.sh"),
     };
     const jobScripts = { ...common, ...plan, ...read("job", "cluster-init.sh"), ...declaration(settings) };
@@ -95,8 +116,11 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
       own,
     );
     const checksums = { files: checksum(jobScripts), password: password.checksum };
-    const pod = initPod({ image, pool: pools.default, checksums });
-    initJob(initName, { namespace, pod }, { ...own, dependsOn: [nodes] });
+    const pod = jobPod({ name: "cluster-init", image, pool: pools.default, checksums });
+    const formed = initJob(initName, { namespace, pod }, { ...own, dependsOn: [nodes] });
+    if (args.clients) {
+      loginsJob({ settings, image, pool: pools.default, logins: clients }, { ...own, dependsOn: [secret, formed] });
+    }
 
     if (exporter && metrics) redisExporters(exporter, podCount(settings), metrics, own);
     if (backups && settings.backup.enabled) {
@@ -124,14 +148,9 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
         redirectsToNodes: true,
       }),
     ];
-    const uses = ["CACHE", "BULLMQ", "WEBSOCKET"];
-    const variables = <T>(values: Readonly<Record<string, T>>): Record<string, T> =>
-      Object.fromEntries(
-        uses.flatMap((use) => Object.entries(values).map(([key, value]) => [`APP_ENV_${use}_REDIS_${key}`, value])),
-      );
     this.sharedVariables = {
-      plain: variables({ MODE: "cluster", CLUSTER_NODES: this.nodes.join(",") }),
-      secret: variables({ PASSWORD: password.value }),
+      plain: redisVariables({ MODE: "cluster", CLUSTER_NODES: this.nodes.join(",") }),
+      secret: redisVariables({ PASSWORD: password.value }),
     };
     this.registerOutputs();
   }

@@ -4,6 +4,7 @@ import path from "node:path";
 import type { NodePool } from "../settings/index.ts";
 import { searchConnections, type SearchSettings } from "../settings/search.ts";
 import type { Credential } from "../contract/credential.ts";
+import { readerRoles } from "../contract/names.ts";
 import type { KafkaStore, PostgresqlStore, SearchStore } from "../contract/stores.ts";
 import { checksum, readFiles } from "../kubernetes/config-files.ts";
 import { initJob } from "../kubernetes/init-job.ts";
@@ -109,7 +110,7 @@ export class Search extends pulumi.ComponentResource {
     const passwordVersion = settings.passwordVersion.search_user;
     const role = new RoleSecret(
       "nx-postgresql-search-secret",
-      { namespace, role: "search_user", ...primary, database, passwordVersion },
+      { namespace, role: readerRoles.search, ...primary, database, passwordVersion },
       own,
     );
     const files = readFiles(path.join(import.meta.dirname, "database"), [

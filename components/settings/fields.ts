@@ -38,9 +38,10 @@ function likelySize(value: string, units: readonly string[]): string | undefined
   return amount && unit && `${amount.number}${unit}`;
 }
 
-/** A Kubernetes quantity greater than zero: `500m` CPU, `20Gi` storage. */
-export const quantity = () =>
+/** A Kubernetes quantity greater than zero: `500m` CPU, `20Gi` storage; or the given word. */
+export const quantity = (word?: string) =>
   text((value) => {
+    if (value === word) return undefined;
     const amount = parseQuantity(value);
     if (amount === undefined) {
       const suggestion = likelyQuantity(value);

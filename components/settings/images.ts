@@ -22,14 +22,18 @@ export const images = z.strictObject({
     .describe("PgBouncer for CloudNativePG")
     .default("ghcr.io/cloudnative-pg/pgbouncer:1.25.2"),
   redis: image().describe("Redis 7").default("redis:7-alpine"),
-  kafka: image().describe("Kafka 4.1").default("apache/kafka:4.1.1"),
+  kafka: image()
+    .describe("Kafka 4.1. With Strimzi, only the trial of `kafka.config` runs it")
+    .default("apache/kafka:4.1.1"),
   typesense: image().describe("Typesense").default("typesense/typesense:27.1"),
   debezium: image()
     .describe(
       "Debezium Connect 3.0. The specification pins 3.0.0; `quay.io/debezium/connect:3.0.8.Final` has later fixes",
     )
     .default("debezium/connect:3.0.0.Final"),
-  node: image().describe("Node.js 24, which runs the search workers").default("node:24-alpine"),
+  node: image()
+    .describe("Node.js 24, which runs the search workers and maintains the clients' Typesense keys")
+    .default("node:24-alpine"),
   postgresqlExporter: image()
     .describe("PostgreSQL exporter. Not used with CloudNativePG")
     .default("quay.io/prometheuscommunity/postgres-exporter:v0.17.1"),

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { byteSize, count, duration, quantity } from "./fields.ts";
+import { kafkaConfig } from "./kafka-config.ts";
 import { kafkaAccess, kafkaStrimzi } from "./kafka-strimzi.ts";
 import { passwordVersion } from "./passwords.ts";
 import { heapFitsMemoryLimit, resources } from "./resources.ts";
@@ -111,6 +112,7 @@ export const kafka = z
       )
       .default("33Mi"),
     partitions: count(1, 10_000).describe("`num.partitions`: default number of partitions of a topic").default(3),
+    config: kafkaConfig,
     resources: resources("each broker", { cpu: "500m", memory: "1280Mi" }, { cpu: "1.5", memory: "2Gi" }),
     passwordVersion: passwordVersion("nx.STACK"),
     users: z

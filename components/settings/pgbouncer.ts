@@ -63,10 +63,13 @@ export const pgbouncer = z
 
 export type PgBouncerSettings = z.output<typeof pgbouncer>;
 
-/** The most server connections that a pod opens for the applications' role and for the superuser. */
-export function poolerConnections(settings: PgBouncerSettings): { application: number; superuser: number } {
+/**
+ * The most server connections that a pod opens for the applications and for the superuser.
+ * @param roles how many the applications log in with: each has a pool
+ */
+export function poolerConnections(settings: PgBouncerSettings, roles = 1): { application: number; superuser: number } {
   const { defaultPoolSize, reservePoolSize, maxDatabaseConnections, sessionPoolSize, otherDatabasesPoolSize } =
     settings;
-  const pooled = Math.min(defaultPoolSize + reservePoolSize, maxDatabaseConnections);
+  const pooled = Math.min(roles * (defaultPoolSize + reservePoolSize), maxDatabaseConnections);
   return { application: pooled + sessionPoolSize + otherDatabasesPoolSize, superuser: superuserConnections };
 }

@@ -2,6 +2,7 @@ import * as z from "zod";
 import { count, postgresqlSize, quantity } from "./fields.ts";
 import { passwordVersion } from "./passwords.ts";
 import { postgresqlBackup } from "./postgresql-backup.ts";
+import { parametersFit, postgresqlExtensions, postgresqlParameters } from "./postgresql-parameters.ts";
 import { clustersFit, clusterSettings } from "./postgresql-recovery.ts";
 import { bytes, parseQuantity } from "./quantity.ts";
 import { resources } from "./resources.ts";
@@ -63,6 +64,8 @@ export const postgresql = z
     workMem: postgresqlSize().describe("`work_mem`").default("8MB"),
     maintenanceWorkMem: postgresqlSize().describe("`maintenance_work_mem`").default("128MB"),
     maxConnections: count(20, 10_000).describe("`max_connections` of primary and replica").default(100),
+    parameters: postgresqlParameters,
+    extensions: postgresqlExtensions,
     primary: resources(
       "the primary, or of every instance with `cloudnative-pg`",
       { cpu: "500m", memory: "1Gi" },
@@ -84,6 +87,7 @@ export const postgresql = z
       .prefault({}),
   })
   .superRefine(clustersFit)
+  .superRefine(parametersFit)
   .superRefine((given, context) => {
     const room = parseQuantity(given.storage) ?? 0;
     if ((bytes(given.maxSlotWalKeepSize) ?? 0) > room / 2) {

@@ -3,6 +3,7 @@ import { backupJobs } from "./backup-jobs.ts";
 import { count, quantity, redisSize } from "./fields.ts";
 import { passwordVersion } from "./passwords.ts";
 import { parseQuantity, redisBytes } from "./quantity.ts";
+import { redisConfig } from "./redis-config.ts";
 import { resources } from "./resources.ts";
 
 /** Share of the memory limit for data. The rest is for copy-on-write during AOF rewrites, and for clients. */
@@ -25,6 +26,7 @@ export const redis = z
     maxmemory: redisSize()
       .describe("`maxmemory` of each node; at most three quarters of its memory limit. A full node refuses writes")
       .default("256mb"),
+    config: redisConfig,
     resources: resources("each node", { cpu: "100m", memory: "384Mi" }, { cpu: "1", memory: "512Mi" }),
     passwordVersion: passwordVersion("default"),
     backup: backupJobs("the keys", "0 3 * * *").prefault({}),

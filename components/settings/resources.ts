@@ -7,13 +7,26 @@ interface Amounts {
   readonly memory: string;
 }
 
-const amounts = (kind: string, owner: string, { cpu, memory }: Amounts) =>
-  z
-    .strictObject({
-      cpu: quantity().describe(`CPU ${kind} of ${owner}`).default(cpu),
-      memory: quantity().describe(`Memory ${kind} of ${owner}`).default(memory),
-    })
-    .prefault({});
+type Limits = Pick<Amounts, "memory"> & Partial<Amounts>;
+
+const noLimit = "none";
+
+const requestsOf = (owner: string, { cpu, memory }: Amounts) =>
+  z.strictObject({
+    cpu: quantity().describe(`CPU request of ${owner}`).default(cpu),
+    memory: quantity().describe(`Memory request of ${owner}`).default(memory),
+  });
+
+const limitsOf = (owner: string, { cpu, memory }: Amounts) => {
+  const limits = z.strictObject({
+    cpu: quantity(noLimit).describe(`CPU limit of ${owner}, or \`${noLimit}\``).default(cpu),
+    memory: quantity().describe(`Memory limit of ${owner}`).default(memory),
+  });
+  // Unlike a transform, this keeps the schema an object, in which messages and the reference find their way.
+  return (limits as z.ZodType<Limits, z.input<typeof limits>>).overwrite((given) =>
+    given.cpu === noLimit ? { memory: given.memory } : given,
+  );
+};
 
 /**
  * Requests and limits of a container; the defaults are the specification's.
@@ -22,12 +35,12 @@ const amounts = (kind: string, owner: string, { cpu, memory }: Amounts) =>
 export const resources = (owner: string, requests: Amounts, limits: Amounts) =>
   z
     .strictObject({
-      requests: amounts("request", owner, requests),
-      limits: amounts("limit", owner, limits),
+      requests: requestsOf(owner, requests).prefault({}),
+      limits: limitsOf(owner, limits).prefault({}),
     })
     .superRefine((given, context) => {
       for (const resource of ["cpu", "memory"] as const) {
-        const [request, limit] = [given.requests[resource], given.limits[resource]];
+        const [request, limit] = [given.requests[resource], given.limits[resource] ?? noLimit];
         if ((parseQuantity(request) ?? 0) > (parseQuantity(limit) ?? Infinity)) {
           context.addIssue({
             code: "custom",

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { clients, clientsFitStores } from "./clients.ts";
 import { cluster } from "./cluster.ts";
 import { debezium } from "./debezium.ts";
 import { aliasFitsEncryption, withEncryptionOfAlias } from "./encryption.ts";
@@ -35,6 +36,9 @@ export const settingsSchema = z
     typesense: typesense.describe("Typesense").prefault({}),
     debezium: debezium.describe("Change data capture with Debezium").prefault({}),
     search: search.describe("Typesense collections that are kept in sync with the database").prefault({}),
+    clients: clients
+      .describe("Services with logins and rights of their own: see docs/parameters-and-clients.md")
+      .default({}),
     monitoring: monitoring.describe("Metrics, alerts and dashboards").prefault({}),
   })
   .superRefine(implementationsFit)
@@ -43,6 +47,7 @@ export const settingsSchema = z
   .superRefine(imagesFitOperators)
   .superRefine(kafkaFitsImplementation)
   .superRefine(searchFitsCapture)
+  .superRefine(clientsFitStores)
   .superRefine(aliasFitsEncryption)
   .overwrite(withEncryptionOfAlias);
 

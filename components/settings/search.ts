@@ -66,13 +66,14 @@ const collection = z
   })
   .meta({ instead: instead.collection });
 
-const alias = z
+/** The word `nx_` is reserved for the workers' own collections. */
+export const collectionName = z
   .string()
   .regex(/^(?!(.*_)?nx_)[A-Za-z][\w-]{0,63}$/, "is not a name of letters, digits, `_` and `-`, or has the word `nx_`");
 
 export const search = z.strictObject({
   collections: z
-    .record(alias, collection)
+    .record(collectionName, collection)
     .describe(
       "Collections by alias: `{documents, fields, changes}`, see docs/search.md. The workers are deployed only if there is at least one",
     )

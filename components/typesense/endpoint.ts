@@ -1,4 +1,5 @@
 import { withService, type Endpoint } from "../contract/endpoint.ts";
+import { reconcilers } from "../contract/reconcilers.ts";
 
 const port = 8108;
 const pods = { "app.kubernetes.io/name": "typesense" };
@@ -23,6 +24,13 @@ export const typesenseExporter = {
   namespace: "nx-search",
   pods: { "app.kubernetes.io/name": "nx-typesense-exporter" },
   ports: { metrics: 9115 },
+} as const satisfies Endpoint;
+
+/** The pod that maintains the clients' API keys. */
+export const typesenseKeys = {
+  namespace: "nx-search",
+  pods: { "app.kubernetes.io/name": reconcilers.typesense.name },
+  ports: { probes: 8080 },
 } as const satisfies Endpoint;
 
 /** The Jobs that back up. */

@@ -1,11 +1,11 @@
 /** Pods that are down because a node is away. An update does not wait for them, and restarts none of their peers. Only reads. */
-import { isDeepStrictEqual } from "node:util";
 import type { V1Node } from "@kubernetes/client-node";
 import * as pulumi from "@pulumi/pulumi";
 import { withLabels, type ClusterApi, type List, type ObjectReference, type Sent } from "../cluster/api.ts";
 import type { PodStatus } from "../cluster/container-problems.ts";
-import { Refusal } from "../contract/messages.ts";
+import { log, Refusal } from "../contract/messages.ts";
 import type { Workload } from "./obstacles.ts";
+import { describeRestart, stoppedBy } from "./restarts.ts";
 import { titleOf } from "./writes.ts";
 
 const conditionOf = ({ status }: Sent<V1Node> | PodStatus, type: string) =>
@@ -43,17 +43,6 @@ async function readCause(api: ClusterApi, pod: PodStatus): Promise<string | unde
   );
 }
 
-/** The labels of the pods that this change stops before their replacements run; undefined if it stops none. */
-function stoppedBy(before: Workload, { kind, metadata, spec }: Workload) {
-  if (kind === "Kafka" || kind === "KafkaNodePool") {
-    const cluster = metadata?.labels?.["strimzi.io/cluster"] ?? metadata?.name ?? "";
-    return isDeepStrictEqual(before.spec, spec) ? undefined : { "strimzi.io/name": `${cluster}-kafka` };
-  }
-  // CloudNativePG restarts no server while another is down, and a Deployment's pods can start on other nodes.
-  const restarts = kind === "StatefulSet" && !isDeepStrictEqual(before.spec?.template, spec?.template);
-  return restarts && spec?.replicas !== 0 ? spec?.selector?.matchLabels : undefined;
-}
-
 /** @throws Refusal if the change restarts the pods of a store that has a lost one */
 export async function checkRestart(
   api: ClusterApi,
@@ -76,9 +65,15 @@ export async function checkRestart(
   );
 }
 
+/** Also says what a safe change restarts. */
 export const refuseUnsafeRestarts = (api: ClusterApi): pulumi.ResourceHook =>
   new pulumi.ResourceHook(
     "refuse-restart-beside-lost-pod",
-    ({ oldInputs, newInputs }) => checkRestart(api, oldInputs as Workload, newInputs as ObjectReference),
+    async ({ oldInputs, newInputs }) => {
+      const [before, after] = [oldInputs as Workload, newInputs as ObjectReference];
+      await checkRestart(api, before, after);
+      const restart = describeRestart(before, after);
+      if (restart !== undefined) await log.info(restart);
+    },
     { onDryRun: true },
   );

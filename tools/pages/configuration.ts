@@ -62,7 +62,8 @@ function rows(path: string, schema: z.core.$ZodType): string[][] {
 export function reference(schema: z.ZodObject): string {
   return sectionsOf(schema)
     .map(
-      ([name, section]) => `## ${name}\n\n${descriptionOf(section)}.\n\n${table([header, ...rowsIn(name, section)])}`,
+      ([name, section]) =>
+        `## ${name}\n\n${linked(descriptionOf(section))}.\n\n${table([header, ...rowsIn(name, section)])}`,
     )
     .join("\n\n");
 }

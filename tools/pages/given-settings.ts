@@ -28,3 +28,16 @@ export const givenSettings = (stack: string): ReadonlyMap<string, unknown> => ne
 export const someSearch = {
   collections: { brands: { documents: "sale.brands", fields: [{ name: "title", type: "string" }] } },
 };
+
+/** The section `clients` with a client of all stores. */
+export const someClients = {
+  reports: {
+    namespace: "analytics",
+    podLabels: { "app.kubernetes.io/name": "reports" },
+    egressPolicy: true,
+    postgresql: { read: ["sale"] },
+    redis: { prefixes: ["reports:"] },
+    kafka: { read: ["nx_seller_core.sale."], write: ["reports."] },
+    typesense: { search: ["products"] },
+  },
+};

@@ -1,8 +1,10 @@
+import type { ForeignPods } from "../../components/contract/endpoint.ts";
 import { namespaces, operatorsNamespace, type Namespace } from "../../components/contract/names.ts";
-import { isOurs, type Flow, type Foreign, type Ours } from "../../components/network/flow.ts";
+import type { ReconciledStore } from "../../components/contract/reconcilers.ts";
+import { isOurs, namespaceOf, type Flow, type Foreign, type Ours } from "../../components/network/flow.ts";
 import { flows } from "../../components/network/flows.ts";
 import { settingsSchema } from "../../components/settings/schema.ts";
-import { someSearch, stackSettings } from "./given-settings.ts";
+import { someClients, someSearch, stackSettings } from "./given-settings.ts";
 import { introduction } from "./introduction.ts";
 import { code, table } from "./markdown.ts";
 
@@ -11,7 +13,7 @@ const listed = (ports: readonly number[]) => [...new Set(ports)].sort((a, b) => 
 function title(end: Ours | Foreign): string {
   if ("cidrs" in end) return end.title;
   if ("applications" in end) return `${end.applications.join(" or ")}, ${end.namespace}`;
-  return [...Object.values(end.pods), "namespace" in end ? end.namespace : end.foreignNamespace].join(", ");
+  return [...Object.values(end.pods), namespaceOf(end)].join(", ");
 }
 
 /** Row or column of an end in the table of namespaces. */
@@ -34,7 +36,7 @@ function betweenNamespaces(flows: readonly Flow[]): string {
   ]);
 }
 
-const policy = (end: Ours | Foreign, name: string) => (isOurs(end) ? code(`${end.namespace}/${name}`) : "");
+const policy = (end: Ours | ForeignPods, name: string) => code(`${namespaceOf(end)}/${name}`);
 
 /** Client, server, ports, reason, and the egress and ingress policies. */
 const rowOf = (flow: Flow): string[] => [
@@ -115,6 +117,13 @@ const onSearch: Choice = {
   introduction: "These rows are added. With `monitoring.namespace`, Prometheus also scrapes port 9464 of the workers.",
 };
 
+const onClients: Choice = {
+  setting: "clients",
+  introduction:
+    "These rows are added, shown for a client `reports` with `egressPolicy: true`, which also gets `allow-client-reports.dns`. Without it,\n" +
+    "a namespace of your own gets no policy.",
+};
+
 /** The flows with a setting, which replace others. */
 function withSetting({ setting, introduction }: Choice, own: readonly Flow[], others: readonly Flow[]): string {
   const added = without(own, others);
@@ -124,7 +133,8 @@ function withSetting({ setting, introduction }: Choice, own: readonly Flow[], ot
 
 /** docs/network.md: all flows that settings can open. */
 export function networkPage(): string {
-  const flowsWith = (given: object) => flows(settingsSchema.parse({ cluster: { context: "any" }, ...given }));
+  const flowsWith = (given: object, reconciled?: readonly ReconciledStore[]) =>
+    flows(settingsSchema.parse({ cluster: { context: "any" }, ...given }), reconciled);
   const typesense = { replicas: 3 };
   const own = flowsWith({ typesense });
   const monitored = flowsWith({ typesense, monitoring: { namespace: "monitoring" } });
@@ -146,12 +156,14 @@ export function networkPage(): string {
     withSetting(onStrimzi, own, kafka),
     withSetting(onAuthenticatedPorts, own, authenticated),
     withSetting(onSearch, own, flowsWith({ typesense, search: someSearch })),
+    withSetting(onClients, own, flowsWith({ typesense, clients: someClients }, ["postgresql", "typesense"])),
     withSetting(onMonitoring, own, monitored),
     "## Stack `production`",
     "This stack combines CloudNativePG, Strimzi, authenticated ports, backups and monitoring. These ports are open between its namespaces:",
     betweenNamespaces(production),
     "The combination adds these rows to those of the sections above:",
     betweenPods(without([...own, ...postgresql, ...kafka, ...authenticated, ...monitored], production)),
+    introduction("own-policies.md").trimEnd(),
   ];
   return `${introduction("network.md")}\n${sections.join("\n\n")}\n`;
 }

@@ -1,4 +1,5 @@
 import type { NodePool } from "../../settings/index.ts";
+import { readerRoles } from "../../contract/names.ts";
 import { psql } from "../../contract/psql.ts";
 import type { PostgresqlStore } from "../../contract/stores.ts";
 import { configFiles, secretFiles, type JobPodArgs } from "../../kubernetes/pod.ts";
@@ -8,7 +9,7 @@ export const job = "nx-postgresql-cdc-init";
 
 /** Names in the database that Debezium is configured with. */
 export const capture = {
-  role: "cdc_user",
+  role: readerRoles.capture,
   publication: "nx_cdc",
   slot: "nx_debezium",
   heartbeat: "select debezium.beat()",

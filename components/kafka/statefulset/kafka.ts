@@ -29,7 +29,7 @@ import {
 } from "./pods.ts";
 
 /** A change restarts the brokers. */
-const brokerFiles = ["init.sh", "quorum.sh", "replication.sh", "stop.sh", "log4j2.yaml", "server.properties"] as const;
+const brokerFiles = ["init.sh", "quorum.sh", "replication.sh", "stop.sh", "log4j2.yaml"] as const;
 /** What Jobs run, and what `npm run status` asks. */
 const otherFiles = ["users.sh", "topics.sh", "check.sh"] as const;
 
@@ -74,8 +74,10 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     this.application = createUser({ username: args.application, namespace, passwordVersion });
     this.#users = [this.application, ...[...args.users, ...declared].map(createUser)];
 
-    const files = readFiles(import.meta.dirname, brokerFiles);
-    const ofBrokers = { ...files, "server.properties": commonProperties(files["server.properties"], settings) };
+    const ofBrokers = {
+      ...readFiles(import.meta.dirname, brokerFiles),
+      "server.properties": commonProperties(settings),
+    };
     const others = readFiles(import.meta.dirname, otherFiles);
     // Every volume is marked with it when it is formatted. The keepers have the ID and the users of a layer that was taken over.
     const id = new random.RandomUuid(`${name}-cluster-id`, {}, { ...own, ignoreChanges: ["keepers"] });

@@ -5,7 +5,7 @@ import { parseQuantity } from "../../settings/quantity.ts";
 import type { Connection } from "../../contract/connection.ts";
 import { portName } from "../../contract/endpoint.ts";
 import { serviceHost } from "../../contract/names.ts";
-import { fill, type Files } from "../../kubernetes/config-files.ts";
+import { fill, readFiles, type Files } from "../../kubernetes/config-files.ts";
 import { configFiles, inMemory, scratch, secretFiles } from "../../kubernetes/pod.ts";
 import type { EnvironmentValue, JobPodArgs, PodArgs } from "../../kubernetes/pod.ts";
 import { podHosts } from "../../kubernetes/stateful-set.ts";
@@ -20,7 +20,7 @@ export const topicsJob = `${kafka.name}-topics`;
 const controllers = 3;
 
 /** UID and GID of `appuser` in the image. */
-const uid = 1000;
+export const uid = 1000;
 const kafkaHome = "/opt/kafka";
 const scripts = "/scripts";
 const data = "/var/lib/kafka/data";
@@ -46,34 +46,33 @@ export const hosts = (count: number, listener: Listener): string[] =>
 /** `bootstrap.servers` for clients: the SASL listener of every broker. */
 export const bootstrapServers = ({ brokers }: KafkaSettings): string => hosts(brokers, "client").join(",");
 
-/** Renders the part of server.properties that all brokers share. */
-export const commonProperties = (template: string, settings: KafkaSettings): string =>
-  fill(template, {
+const lines = (texts: readonly string[]) => texts.map((text) => `${text}\n`).join("");
+
+const asProperties = (config: Readonly<Record<string, string>>): string =>
+  lines(
+    Object.entries(config)
+      .map(([key, value]) => `${key}=${value}`)
+      .sort(),
+  );
+
+/** Renders the part of server.properties that all brokers share. The last value of a key counts. */
+export const commonProperties = (settings: KafkaSettings): string =>
+  fill(readFiles(import.meta.dirname, ["server.properties"])["server.properties"], {
     voters: hosts(controllers, "controller")
       .map((host, node) => `${node}@${host}`)
       .join(","),
     data,
     ...brokerNumbers(settings),
-  });
+  }) + asProperties(settings.config);
 
 /** The declared topics in the files that topics.sh reads. */
 export function topicFiles(topics: KafkaSettings["topics"]): Files {
   const entries = Object.entries(topics).sort(([a], [b]) => (a < b ? -1 : 1));
-  const lines = (texts: readonly string[]) => texts.map((text) => `${text}\n`).join("");
   return {
     topics: lines(
       entries.map(([topic, { partitions, replicationFactor }]) => `${topic} ${partitions} ${replicationFactor}`),
     ),
-    ...Object.fromEntries(
-      entries.map(([topic, { config }]) => [
-        `${topic}.properties`,
-        lines(
-          Object.entries(config)
-            .map(([key, value]) => `${key}=${value}`)
-            .sort(),
-        ),
-      ]),
-    ),
+    ...Object.fromEntries(entries.map(([topic, { config }]) => [`${topic}.properties`, asProperties(config)])),
   };
 }
 

@@ -43,6 +43,7 @@ function configuration(settings: KafkaSettings) {
     "message.max.bytes": numbers.maxMessageBytes,
     "socket.request.max.bytes": numbers.maxRequestBytes,
     "auto.create.topics.enable": false,
+    ...settings.config,
   };
 }
 
@@ -66,11 +67,13 @@ export interface KafkaClusterArgs {
   readonly poolsChecksum: string;
   /** Resources of the exporter of topics and consumer groups. @default no exporter */
   readonly exporter?: ResourceSettings | undefined;
+  /** Where the setting `clients` has users of Kafka. @default none */
+  readonly clientNamespaces?: readonly string[];
 }
 
 /** `spec` of the `Kafka` object. */
 export function kafkaCluster(args: KafkaClusterArgs) {
-  const { settings, strimzi, pool, operator, registry, poolsChecksum, exporter } = args;
+  const { settings, strimzi, pool, operator, registry, poolsChecksum, exporter, clientNamespaces = [] } = args;
   const { version, metadataVersion = metadataVersionOf(version) } = strimzi;
   const image = images(registry, operator, version);
   const pod = podTemplate(withFastEviction(pool));
@@ -87,9 +90,11 @@ export function kafkaCluster(args: KafkaClusterArgs) {
           tls: false,
           authentication: { type: "scram-sha-512" },
           // For an operator that makes policies although it should not: it would open the port to everybody.
-          networkPolicyPeers: [backend, search].map(({ namespace }) => ({
-            namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": namespace } },
-          })),
+          networkPolicyPeers: [...new Set([backend.namespace, search.namespace, ...clientNamespaces])].map(
+            (namespace) => ({
+              namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": namespace } },
+            }),
+          ),
         },
       ],
       authorization: { type: "simple" },

@@ -1,6 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi } from "../../cluster/api.ts";
+import type { ClientOf } from "../../settings/clients.ts";
 import type { KafkaAccess, KafkaSettings, NodePool, ResourceSettings } from "../../settings/index.ts";
 import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
 import { commonLabels, serviceHost } from "../../contract/names.ts";
@@ -9,7 +10,7 @@ import { checksum, readFiles } from "../../kubernetes/config-files.ts";
 import { configMap } from "../../kubernetes/objects.ts";
 import { keepsSize } from "../../kubernetes/volume-sizes.ts";
 import { sharedVariables } from "../shared-variables.ts";
-import { KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
+import { clientUser, KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
 import { explainFailures } from "./conditions.ts";
 import { customResource, reconciled } from "./custom-resource.ts";
 import { brokers, cluster, pools } from "./endpoints.ts";
@@ -17,7 +18,7 @@ import { kafkaCluster, metrics, rebalanceTemplate } from "./kafka-cluster.ts";
 import { nodePools } from "./node-pools.ts";
 import { kafkaTopic, objectNameOf, refuseFewerPartitions, type Topic } from "./topics.ts";
 import { KafkaUsers } from "./users-component.ts";
-import { applicationAcls, captureAcls, readerAcls } from "./users.ts";
+import { applicationAcls, captureAcls, clientAcls, readerAcls } from "./users.ts";
 
 /** Name of the Service for clients, as that of the StatefulSet. */
 const serviceName = "nx-kafka";
@@ -41,6 +42,7 @@ export interface StrimziKafkaArgs {
   readonly application: string;
   /** Users who only read captured changes. */
   readonly readers: readonly KafkaUserArgs[];
+  readonly clients: readonly ClientOf<"kafka">[];
   /** Debezium's user. */
   readonly capture: KafkaUserArgs & {
     /** Prefix of the topics of captured changes. */
@@ -82,7 +84,14 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
       ([username, { passwordVersion, access }]) =>
         [createUser({ username, namespace: "nx-backend", passwordVersion }), access] as const,
     );
-    this.#users = [this.application, captureUser, ...readers, ...declared.map(([user]) => user)];
+    const clients = args.clients.map((client) => ({ user: createUser(clientUser(client)), acls: clientAcls(client) }));
+    this.#users = [
+      this.application,
+      captureUser,
+      ...readers,
+      ...declared.map(([user]) => user),
+      ...clients.map(({ user }) => user),
+    ];
 
     const kafka = this.#cluster(args);
     this.#service();
@@ -98,6 +107,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
           { user: captureUser, acls: captureAcls(capture.topicPrefix, capture.worker) },
           ...readers.map((user) => ({ user, acls: readerAcls(capture.topicPrefix) })),
           ...declared.map(([user, access]) => ({ user, acls: acls(access) })),
+          ...clients,
         ],
       },
       { ...own, dependsOn: kafka },
@@ -157,6 +167,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
           registry,
           poolsChecksum: checksum({ pools: JSON.stringify(nodes) }),
           exporter,
+          clientNamespaces: args.clients.map((client) => client.namespace),
         }),
       },
       // Created after its pools, which it cannot be without, and deleted before them.

@@ -1,3 +1,4 @@
+import type { ClientOf } from "../../settings/clients.ts";
 import type { KafkaAccess } from "../../settings/index.ts";
 import { heartbeatTopic } from "../../contract/topics.ts";
 import { operatorSecretPrefix } from "./kafka-cluster.ts";
@@ -41,6 +42,14 @@ export const applicationAcls = ({ access, topics, captured }: ApplicationAclArgs
   onPrefix("topic", `${captured}.`, "Describe", "DescribeConfigs", "Read"),
   ...access.groups.map((prefix) => onPrefix("group", prefix, "Describe", "Read")),
   ...access.groups.map((prefix) => onPrefix("transactionalId", prefix, "Describe", "Write")),
+];
+
+/** A client's: only its own prefixes, with groups and transactional ids that start with its name. */
+export const clientAcls = ({ name, rights: { read, write } }: ClientOf<"kafka">): readonly Acl[] => [
+  ...(read ?? []).map((prefix) => onPrefix("topic", prefix, "Describe", "DescribeConfigs", "Read")),
+  ...(write ?? []).map((prefix) => onPrefix("topic", prefix, "Create", "Describe", "DescribeConfigs", "Write")),
+  ...(read ? [onPrefix("group", `${name}.`, "Describe", "Read")] : []),
+  ...(write ? [onPrefix("transactionalId", `${name}.`, "Describe", "Write")] : []),
 ];
 
 /** Debezium's: the topics of captured changes and of its heartbeats, and those and the group of Kafka Connect. */

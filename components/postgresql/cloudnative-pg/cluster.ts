@@ -1,7 +1,7 @@
 import type { NodePool, PostgresqlSettings } from "../../settings/index.ts";
 import { commonLabels, serviceHost } from "../../contract/names.ts";
 import { database, roles } from "../names.ts";
-import { specified, vanishedClients } from "../parameters.ts";
+import { declaredParameters, specified, vanishedClients } from "../parameters.ts";
 import type { Bootstrap, ClusterSpec, ExternalCluster, Plugin } from "./api.ts";
 import { archiveParameters } from "./backup-store.ts";
 import { namespace, primaryHostOf, projected, services } from "./names.ts";
@@ -69,6 +69,7 @@ const parameters = (settings: PostgresqlSettings): Readonly<Record<string, strin
       hot_standby_feedback: "on",
       // The operator drops the extension from every database unless one of its parameters is set. The default.
       "pg_stat_statements.track": "top",
+      ...declaredParameters(settings),
     }).map(([name, value]) => [name, String(value)]),
   );
 

@@ -2,7 +2,7 @@ import { serverNames, type NodePool, type PostgresqlSettings, type ServerName } 
 import { serviceHost } from "../../contract/names.ts";
 import { configFiles, inMemory, scratch, secretFiles, type PodArgs } from "../../kubernetes/pod.ts";
 import { database, roles } from "../names.ts";
-import { specified, vanishedClients } from "../parameters.ts";
+import { asArguments, declaredParameters, preloadedLibraries, specified, vanishedClients } from "../parameters.ts";
 import { postgresql, primary, replica, server } from "./endpoints.ts";
 
 /** Services, named after the servers that have these roles by default. */
@@ -35,14 +35,11 @@ export interface CredentialSecrets {
   readonly replication: string;
 }
 
-const options = (parameters: Readonly<Record<string, string | number>>): string[] =>
-  Object.entries(parameters).flatMap(([name, value]) => ["-c", `${name}=${value}`]);
-
 /** Departures from the specification; docs/departures.md gives the reasons. */
 const departures = (settings: PostgresqlSettings) => ({
   listen_addresses: "*",
   hba_file: `${scripts}/pg_hba.conf`,
-  shared_preload_libraries: "pg_stat_statements",
+  shared_preload_libraries: preloadedLibraries(settings),
   max_slot_wal_keep_size: settings.maxSlotWalKeepSize,
   wal_keep_size: settings.walKeepSize,
   ...vanishedClients,
@@ -54,7 +51,7 @@ const parameters = (settings: PostgresqlSettings) => {
 };
 
 export const primaryArguments = (settings: PostgresqlSettings): string[] =>
-  options({ ...parameters(settings), ...departures(settings) });
+  asArguments({ ...parameters(settings), ...departures(settings), ...declaredParameters(settings) });
 
 /** The specification's arguments of a replica, then those of the primary: a promoted replica must behave the same. */
 export function replicaArguments(settings: PostgresqlSettings, name: ServerName): string[] {
@@ -70,13 +67,14 @@ export function replicaArguments(settings: PostgresqlSettings, name: ServerName)
     connect_timeout: 5,
   };
   const { hot_standby, shared_buffers, max_connections, ...shared } = parameters(settings);
-  return options({
+  return asArguments({
     hot_standby,
     hot_standby_feedback: "on",
     shared_buffers,
     max_connections,
     ...shared,
     ...departures(settings),
+    ...declaredParameters(settings),
     primary_slot_name: replicationSlot,
     sync_replication_slots: "on",
     primary_conninfo: Object.entries(source)

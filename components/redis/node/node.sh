@@ -2,10 +2,9 @@
 # RUN holds the server's current password: the mounted one may be newer.
 # shellcheck shell=sh
 . "${0%/*}/common.sh"
+. "${0%/*}/logins.sh"
 
 password=$RUN/password
-# What the server has of the exporter's login.
-export metrics_login="$RUN/metrics-login"
 
 # myself ARGUMENTS: runs redis-cli on this node.
 myself() {

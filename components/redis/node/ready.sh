@@ -22,13 +22,14 @@ OK" ]; then
   return 1
 }
 
-# The login of the exporter, which the server forgets when it restarts: start.sh removes the copy.
-adopt_metrics_login() {
-  rules=$CREDENTIALS/metrics-login
-  [ -e "$rules" ] || return 0
-  [ "$(content "$rules")" != "$([ ! -e "$metrics_login" ] || content "$metrics_login")" ] || return 0
-  # shellcheck disable=SC2046 # words of a command
-  [ "$(myself acl setuser $(content "$rules") 2>&1)" = OK ] && cat "$rules" >"$metrics_login"
+# RUN has a copy of the logins that were applied last.
+adopt_logins() {
+  if [ -e "$logins" ]; then
+    ! cmp -s "$logins" "$RUN/logins" || return 0
+    cat "$logins" >"$RUN/logins.new" && apply_logins myself >&2 && mv "$RUN/logins.new" "$RUN/logins"
+  elif [ -e "$RUN/logins" ]; then
+    apply_logins myself >&2 && rm "$RUN/logins"
+  fi
 }
 
 # Applies the setting when it changes, so that a value that somebody has set with CONFIG SET stays until then.
@@ -41,7 +42,7 @@ adopt_min_replicas() {
 
 adopt_password
 adopt_min_replicas || log "the server does not accept min-replicas-to-write"
-adopt_metrics_login || log "the server does not accept the exporter's login"
+adopt_logins || log "the server does not accept the logins"
 answers=$(printf 'ping\ninfo server replication\ncluster nodes\n' | ask "$password" 2>&1) || :
 case $answers in
   PONG*) ;;

@@ -41,10 +41,13 @@ repoint_peers() {
 # Writes the server's configuration file; the arguments are added to it.
 write_configuration() {
   keep_password
-  rm -f "$metrics_login"
   (umask 077 && printf '%s %s\n' requirepass "$(quoted "$password")" masterauth "$(quoted "$password")" >"$RUN/redis.conf")
   cat "${0%/*}/min-replicas-to-write" >"$RUN/min-replicas-to-write"
   echo "min-replicas-to-write $(content "$RUN/min-replicas-to-write")" >>"$RUN/redis.conf"
+  # Cluster clients reach a node before it is ready.
+  each_login user >>"$RUN/redis.conf"
+  # Unlike any declaration, so that the first probe compares the server with the one that is mounted by then.
+  : >"$RUN/logins"
 }
 
 # What a node does beside its server: without data, it gets its part in the cluster.

@@ -3,7 +3,7 @@ import { removeClients, startClients } from "../support/clients.ts";
 import { eventually } from "../support/eventually.ts";
 import { find, list } from "../support/kubernetes.ts";
 import { objectNames } from "../support/objects.ts";
-import { hosts, type Login, passwordOf, query } from "../support/postgresql.ts";
+import { hosts, type Login, passwordOf, query, secretData } from "../support/postgresql.ts";
 import { declareShop, isEqual, removeShop, runExample } from "../support/search.ts";
 import { configure, planned, pulumi, tryPulumi, unset } from "../support/stack.ts";
 import { archiveAll, primaryOf, reportOn } from "../support/production/backups.ts";
@@ -28,6 +28,12 @@ const rowsUntil = (time: string) => `select * from public.recovery_test where at
 const pooled = (statements: string): Promise<string> => query(client, operator, statements);
 const ids = (): Promise<string> => pooled("select string_agg(id::text, ' ' order by id) from public.recovery_test");
 
+/** The login of a declared client, as its Secret has it now. */
+async function auditor(): Promise<Login> {
+  const variables = await secretData({ namespace: "nx-backend", name: "nx-client-auditor" });
+  return { host: hosts.pgbouncer, user: "auditor", password: variables["APP_ENV_POSTGRES_PASSWORD"] ?? "" };
+}
+
 /** Operations of a row's events so far. */
 const ops = (id: number): string[] => events.lines.filter(({ key }) => key?.id === id).map(({ op }) => op);
 
@@ -45,6 +51,8 @@ const objects = async () => (await objectNames()).filter((name) => !name.startsW
 
 beforeAll(async () => {
   await Promise.all([startClients(client), startApplication(), eventually(isWhole, { timeout: 180 })]);
+  await configure("clients.auditor.postgresql.read[0]", "public");
+  await configure("pgbouncer.maxDatabaseConnections", "21");
   await declareShop();
   await runExample();
   objectsBefore = await objects();
@@ -97,6 +105,7 @@ test("a moment before all backups fails every update, with the reason, until it 
 describe("a cluster recovered to a moment", () => {
   beforeAll(async () => {
     await configure(`postgresql.recovery.${recovered}.targetTime`, target);
+    await configure("clients.auditor.passwordVersion", "2");
     await up();
   });
 
@@ -126,6 +135,10 @@ describe("applications moved to it", () => {
     });
     await pooled("insert into public.recovery_test values (4)");
     expect(await sqlIn(await primaryOf(recovered), "select count(*) from public.recovery_test where id = 4")).toBe("1");
+  });
+
+  test("log in as a client whose password is newer than the recovered roles", async () => {
+    expect(await query(client, await auditor(), "select min(id) from public.recovery_test")).toBe("1");
   });
 
   test("get its rows and changes as events", async () => {

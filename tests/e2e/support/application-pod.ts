@@ -4,18 +4,26 @@ import { eventually } from "./eventually.ts";
 import { apply, exec, get, kubectl, type Named, type Pod } from "./kubernetes.ts";
 import { type Running, startIn, type Streams } from "./running.ts";
 
+/** Where a pod differs from an application's. */
+interface Place {
+  readonly namespace: string;
+  readonly labels?: Readonly<Record<string, string>>;
+  /** The Secret of one of the setting `clients`, in place of the shared variables. */
+  readonly secret?: string;
+}
+
 /**
  * A pod in nx-backend like an application's. It runs a script of this folder, with the client libraries of all stores.
  * It has `shared-config` and `nx-shared-secret` as environment variables, and as files in `/config` and `/secret`,
  * which the kubelet updates.
  */
 export class ApplicationPod {
-  readonly #pod: Named;
+  readonly #pod: Named & Place;
   readonly #script: string;
 
   /** @param script file of this folder */
-  constructor(name: string, script: string) {
-    this.#pod = { namespace: "nx-backend", name };
+  constructor(name: string, script: string, place: Place = { namespace: "nx-backend" }) {
+    this.#pod = { ...place, name };
     this.#script = readFileSync(join(import.meta.dirname, script), "utf8");
   }
 
@@ -69,10 +77,10 @@ export class ApplicationPod {
 // a script from standard input imports modules relative to the working directory
 const command = (args: readonly string[]): string[] => ["node", "--input-type=module", "-", ...args];
 
-const manifest = (pod: Named): object => ({
+const manifest = ({ secret, ...metadata }: Named & Place): object => ({
   apiVersion: "v1",
   kind: "Pod",
-  metadata: pod,
+  metadata,
   spec: {
     automountServiceAccountToken: false,
     enableServiceLinks: false,
@@ -89,7 +97,10 @@ const manifest = (pod: Named): object => ({
         name: "application",
         image: "local.bana/test-clients:1",
         command: ["sleep", "infinity"],
-        envFrom: [{ configMapRef: { name: "shared-config" } }, { secretRef: { name: "nx-shared-secret" } }],
+        envFrom: [
+          { configMapRef: { name: "shared-config", optional: secret !== undefined } },
+          { secretRef: { name: secret ?? "nx-shared-secret" } },
+        ],
         securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } },
         resources: { requests: { cpu: "1m", memory: "64Mi" }, limits: { memory: "512Mi" } },
         volumeMounts: [
@@ -100,8 +111,8 @@ const manifest = (pod: Named): object => ({
       },
     ],
     volumes: [
-      { name: "config", configMap: { name: "shared-config" } },
-      { name: "secret", secret: { secretName: "nx-shared-secret" } },
+      { name: "config", configMap: { name: "shared-config", optional: secret !== undefined } },
+      { name: "secret", secret: { secretName: secret ?? "nx-shared-secret" } },
       { name: "tmp", emptyDir: {} },
     ],
   },

@@ -2,15 +2,26 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 /**
+ * The code blocks of one language in a section of a page.
+ * @param page path in the checkout
+ */
+export function blocksOf(page: string, title: string, language: string): string[] {
+  const text = readFileSync(join(import.meta.dirname, "../../..", page), "utf8");
+  const section = text.split(/^##+ /m).find((part) => part.startsWith(`${title}\n`)) ?? "";
+  const blocks = [...section.matchAll(new RegExp(`\n\`\`\`${language}\n(.*?\n)\`\`\``, "gs"))].map(
+    ([, block = ""]) => block,
+  );
+  if (blocks.length === 0) throw new Error(`${page} has no ${language} in a section "${title}"`);
+  return blocks;
+}
+
+/**
  * The lines of all shell blocks in a section of a page, without comments.
  * @param page path in the checkout
  * @param values what the reader puts in place of words of the page
  */
 export function commandsOf(page: string, title: string, values: Readonly<Record<string, string>> = {}): string[] {
-  const text = readFileSync(join(import.meta.dirname, "../../..", page), "utf8");
-  const section = text.split(/^##+ /m).find((part) => part.startsWith(`${title}\n`)) ?? "";
-  const lines = [...section.matchAll(/\n```sh\n(.*?)\n```/gs)].flatMap(([, block = ""]) => block.split("\n"));
-  if (lines.length === 0) throw new Error(`${page} has no commands in a section "${title}"`);
+  const lines = blocksOf(page, title, "sh").flatMap((block) => block.trimEnd().split("\n"));
   return lines.map((line) =>
     Object.entries(values).reduce((filled, [word, value]) => filled.replaceAll(word, value), line.replace(/ +#.*/, "")),
   );

@@ -1,10 +1,11 @@
 /** The shop of docs/search.md on the tests' cluster. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { parse, parseDocument, type Document } from "yaml";
+import { parse } from "yaml";
 import { ApplicationPod } from "./application-pod.ts";
 import { examplesIn } from "./clients-page.ts";
 import { succeed } from "./command.ts";
+import { changeConfiguration } from "./configuration-file.ts";
 import { eventually } from "./eventually.ts";
 import { kubectl, list, type Named, type Pod } from "./kubernetes.ts";
 import { launch } from "./launcher.ts";
@@ -21,12 +22,6 @@ export const patience = { timeout: 300 };
 
 /** Runs SQL as superuser at the primary. */
 export type Sql = (statements: string) => Promise<string>;
-
-function changeConfiguration(change: (config: Document) => void): void {
-  const config = parseDocument(readFileSync(session().configFile, "utf8"));
-  change(config);
-  writeFileSync(session().configFile, String(config));
-}
 
 /** Plain `pulumi up` of somebody with several clusters: `KUBECONFIG` is a list. */
 async function up(): Promise<void> {

@@ -106,8 +106,9 @@ Secret nx-broker/nx-object-store (not in production):
   type: Opaque
 Secret nx-broker/nx-redis-metrics-secret (in production only): null
 Secret nx-broker/nx-redis-secret:
-  stringData.secret.metrics-login:
-    production: "nx_metrics reset on #87085569b2616f201dc522b9f6497a7e009d02a5275222838908459e40119c6e +info +cluster|info +slowlog|len +latency|latest +latency|histogram"
+  stringData.secret.logins:
+    production: |
+      nx_metrics reset on #87085569b2616f201dc522b9f6497a7e009d02a5275222838908459e40119c6e +info +cluster|info +slowlog|len +latency|latest +latency|histogram
 StatefulSet nx-broker/nx-redis:
   spec.template.spec.containers[redis].image:
     production: redis:7-alpine

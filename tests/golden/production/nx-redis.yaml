@@ -518,8 +518,9 @@ Secret nx-broker/nx-redis-metrics-secret (not in staging):
       username: nx_metrics
   type: Opaque
 Secret nx-broker/nx-redis-secret:
-  stringData.secret.metrics-login:
-    other: "nx_metrics reset on #87085569b2616f201dc522b9f6497a7e009d02a5275222838908459e40119c6e +info +cluster|info +slowlog|len +latency|latest +latency|histogram"
+  stringData.secret.logins:
+    other: |
+      nx_metrics reset on #87085569b2616f201dc522b9f6497a7e009d02a5275222838908459e40119c6e +info +cluster|info +slowlog|len +latency|latest +latency|histogram
 StatefulSet nx-broker/nx-redis:
   spec.replicas:
     staging: 3

@@ -9,19 +9,20 @@ ConfigMap nx-broker/nx-redis:
     common.sh: components/redis/common.sh 6b5c46e658a9
     hosts: |
       nx-redis-0.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-1.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-2.nx-redis-headless.nx-broker.svc.cluster.local
+    logins.sh: components/redis/logins/logins.sh 0629a4a0cd71
     masters: |
       3
     min-replicas-to-write: |
       0
-    node.sh: components/redis/node/node.sh f181037e38ec
+    node.sh: components/redis/node/node.sh d11ef5af41f3
     placement.awk: components/redis/plan/placement.awk a9e6fc8a1e7f
     plan-cluster.awk: components/redis/plan/plan-cluster.awk 106b5b1972da
-    ready.sh: components/redis/node/ready.sh a7b52c6ab633
+    ready.sh: components/redis/node/ready.sh 485cc553aba4
     rejoin.sh: components/redis/node/rejoin.sh 1dcb37329db5
     replicas-per-master: |
       0
     spread.sh: components/redis/node/spread.sh 2b864e9ef928
-    start.sh: components/redis/node/start.sh d8ff326a8968
+    start.sh: components/redis/node/start.sh 9f238e39ac95
     stop.sh: components/redis/node/stop.sh aec292868701
     take-over.sh: components/redis/admin/take-over.sh 5cf593ae55c8
     tend.awk: components/redis/node/tend.awk ac6dcce0b818
@@ -285,7 +286,7 @@ StatefulSet nx-broker/nx-redis:
     template:
       metadata:
         annotations:
-          checksum/files: 94583428402e7e7176ee39d9d84f62f64aeb29e140d08b2d825e000fa264a274
+          checksum/files: 65687b3e40482188d44a22251de908f61a08fedf096f06dd37492b03c427099e
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: redis

@@ -20,6 +20,15 @@ export interface Seen {
   readonly hasSlots: boolean;
 }
 
+interface Options {
+  /** See redisPrograms(). */
+  readonly programs: NodeJS.ProcessEnv;
+  /** Where each node runs, as ZONE/NAME. */
+  readonly machines?: readonly string[];
+  /** Third byte of the addresses, which differs for files that run side by side. */
+  readonly network?: number;
+}
+
 /** The pods of a Redis Cluster, emulated on this machine: the real scripts and servers, each at an address of its own. */
 export class RedisNodes {
   readonly #folder = mkdtempSync(path.join(tmpdir(), "bana-redis-"));
@@ -27,18 +36,13 @@ export class RedisNodes {
   readonly #arguments: readonly string[];
   readonly #programs: NodeJS.ProcessEnv;
   readonly #machines: readonly string[];
+  readonly #network: string;
   readonly #servers = new Map<number, ChildProcess>();
   /** Each start of a node has a process group of its own, in which scripts may outlive the server. */
   readonly #groups: number[] = [];
 
-  /**
-   * @param programs see redisPrograms()
-   * @param machines where each node runs, as ZONE/NAME
-   */
-  constructor(
-    given: Parameters<typeof redis.parse>[0],
-    { programs, machines = [] }: { readonly programs: NodeJS.ProcessEnv; readonly machines?: readonly string[] },
-  ) {
+  constructor(given: Parameters<typeof redis.parse>[0], { programs, machines = [], network = 7 }: Options) {
+    this.#network = `127.0.${String(network)}`;
     const settings = redis.parse(given);
     this.#arguments = serverArguments(settings);
     this.#programs = programs;
@@ -51,7 +55,7 @@ export class RedisNodes {
     writeFileSync(path.join(this.#folder, "credentials", "REDIS_PASSWORD"), password);
     mkdirSync(path.join(this.#folder, "bin"));
     // The names of the nodes; no other one resolves.
-    this.#command("getent", 'n=${2#nx-redis-}; echo "127.0.7.$((${n%%.*} + 1)) STREAM $2"');
+    this.#command("getent", `n=\${2#nx-redis-}; echo "${this.#network}.$((\${n%%.*} + 1)) STREAM $2"`);
     // Pauses are shorter, so that a test does not wait for minutes.
     this.#command("sleep", 'case $1 in 20 | 60) set -- 1 ;; esac; exec /bin/sleep "$@"');
     // In a pod, a node also listens at localhost.
@@ -68,6 +72,13 @@ export class RedisNodes {
       writeFileSync(path.join(this.#scripts, name), text);
   }
 
+  /** Writes or removes the logins in the mounted Secret. */
+  mountLogins(text: string | undefined): void {
+    const file = path.join(this.#folder, "credentials", "logins");
+    if (text === undefined) rmSync(file);
+    else writeFileSync(file, text);
+  }
+
   #command(name: string, script: string): void {
     const file = path.join(this.#folder, "bin", name);
     writeFileSync(file, `#!/bin/sh\n${script}\n`);
@@ -77,7 +88,7 @@ export class RedisNodes {
   readonly port = port;
 
   address(n: number): string {
-    return `127.0.7.${String(n + 1)}`;
+    return `${this.#network}.${String(n + 1)}`;
   }
 
   #environment(n: number): NodeJS.ProcessEnv {

@@ -11,6 +11,7 @@ const bases: Readonly<Record<string, string>> = {
   local: "staging",
   production: "staging",
   "local-production": "production",
+  "production-clients": "production",
 };
 
 /** Golden files of a stack and what it plans now, both as values, so that a test shows where they differ. */

@@ -1,6 +1,4 @@
 import { describe, expect, test } from "@jest/globals";
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import {
   bootstrapServers,
   brokerPod,
@@ -40,13 +38,9 @@ const podArgs = (settings: KafkaSettings) => ({
 });
 
 describe("server.properties", () => {
-  const template = readFileSync(
-    path.resolve(import.meta.dirname, "../../../components/kafka/statefulset/server.properties"),
-    "utf8",
-  );
   const properties = (settings: unknown) =>
     Object.fromEntries(
-      commonProperties(template, given(settings))
+      commonProperties(given(settings))
         .split("\n")
         .flatMap((line) => {
           const [, key, value] = /^([^#=]+)=(.*)$/.exec(line) ?? [];

@@ -2,11 +2,19 @@
 import { expect } from "@jest/globals";
 import type { PlannedResource } from "../../../components/capacity/workload.ts";
 import { findingsIn } from "../../../components/preflight/preflight.ts";
+import { explain } from "../../../components/settings/explain.ts";
 import { settingsSchema } from "../../../components/settings/schema.ts";
 import { clusterWith } from "./cluster.ts";
 import type { TestObject } from "./cluster.ts";
 
 export const settingsWith = (given: object = {}) => settingsSchema.parse({ cluster: { context: "any" }, ...given });
+
+/** The messages for invalid settings. */
+export function problemsWith(given: object): readonly string[] {
+  const all = { cluster: { context: "any" }, ...given };
+  const { error } = settingsSchema.safeParse(all);
+  return error ? explain(settingsSchema, all, error) : [];
+}
 
 export const named = (apiVersion: string, kind: string, place: string, fields: object = {}): TestObject => {
   const [name = "", namespace] = place.split("/").reverse();

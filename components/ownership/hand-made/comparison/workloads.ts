@@ -68,6 +68,13 @@ const ways: Readonly<Record<string, (key: string, value: string, specified: Spec
     "the new standby has another name. Set it to '*', with ALTER SYSTEM only",
 };
 
+const waysForParameters: Partial<Record<Specified["store"], string>> = {
+  postgresql:
+    "keep it in the setting postgresql.parameters, or with ALTER SYSTEM on this server, unless it needs a file or program of the old pod",
+  redis: "keep it in the setting redis.config, if that allows it",
+  kafka: "keep it in the setting kafka.config, if that allows it",
+};
+
 /** Any other value may be a password. */
 const isPrintable = ([name, value]: Entry) =>
   !/pass|secret|token|auth|key\b/i.test(name) && /^(-?[\d.]+[a-z]{0,2}|on|off|yes|no|true|false)$/i.test(value);
@@ -76,12 +83,8 @@ function adviceFor([name, value]: Entry, planned: string | undefined, specified:
   const way = Object.entries(ways).find(([start]) => name.startsWith(start));
   if (way) return way[1](name.slice(way[0].length), value, specified);
   const adjustable = specified.adjustable[name];
-  if (planned === undefined && adjustable === undefined) {
-    const canBeAltered = specified.store === "postgresql" && /^parameter [\w.]+$/.test(name);
-    return canBeAltered
-      ? "keep it with ALTER SYSTEM on this server, unless it needs a file or program of the old pod"
-      : undefined;
-  }
+  if (planned === undefined && adjustable === undefined)
+    return /^parameter [\w.-]+$/.test(name) ? waysForParameters[specified.store] : undefined;
   const next = planned !== undefined && /^[\w./-]+$/.test(planned) ? planned : "another value";
   const change = `${isPrintable([name, value]) ? value : "it"} would become ${next}`;
   if (name === "replicas" && specified.store === "redis")

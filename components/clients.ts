@@ -1,0 +1,85 @@
+import * as k8s from "@pulumi/kubernetes";
+import * as pulumi from "@pulumi/pulumi";
+import { clientsOf, type ClientsSettings } from "./settings/clients.ts";
+import type { Settings } from "./settings/index.ts";
+import type { Credential } from "./contract/credential.ts";
+import { commonLabels } from "./contract/names.ts";
+import { reconcilers, type ReconciledStore } from "./contract/reconcilers.ts";
+import type { KafkaStore, Store } from "./contract/stores.ts";
+import type { LiveLayer } from "./ownership/live-layer.ts";
+import { declaredTimeouts } from "./postgresql/parameters.ts";
+import { redisVariables } from "./redis/redis.ts";
+import { merged } from "./shared-config.ts";
+
+const reconciledStores = Object.keys(reconcilers) as ReconciledStore[];
+
+/** The stores whose reconciler runs already. */
+export async function findReconcilers(cluster: Pick<LiveLayer, "read">): Promise<ReconciledStore[]> {
+  const read = (store: ReconciledStore) =>
+    cluster.read({ apiVersion: "v1", kind: "ConfigMap", metadata: reconcilers[store] });
+  const found = await Promise.all(reconciledStores.map(read));
+  return reconciledStores.filter((_, index) => found[index] !== undefined);
+}
+
+/** The stores that need a reconciler: for what the settings declare, or once did. */
+export function storesToReconcile(settings: Settings, running: readonly ReconciledStore[] = []): ReconciledStore[] {
+  const { postgresql, clients } = settings;
+  const inDatabase = postgresql.extensions.length + Object.keys(declaredTimeouts(postgresql)).length > 0;
+  return reconciledStores.filter(
+    (store) =>
+      running.includes(store) || clientsOf(clients, store).length > 0 || (store === "postgresql" && inDatabase),
+  );
+}
+
+/** Created when its logins work. */
+interface Logins extends pulumi.Resource {
+  readonly logins: readonly Credential[];
+}
+
+export interface ClientSecretsArgs {
+  readonly clients: ClientsSettings;
+  readonly layer: Readonly<Record<ReconciledStore, Store>> & { readonly kafka: KafkaStore };
+  /** False for a store without clients. */
+  readonly logins: Readonly<Record<ReconciledStore, Logins | false>>;
+}
+
+type Variables = Readonly<Record<string, pulumi.Input<string>>>;
+
+/** The variables of a login in each store. They replace those of the shared login. */
+const loginVariables: Readonly<Record<ReconciledStore | "kafka", (login: Credential) => Variables>> = {
+  postgresql: ({ username, password }) => ({
+    APP_ENV_POSTGRES_USERNAME: username,
+    APP_ENV_POSTGRES_PASSWORD: password,
+  }),
+  redis: ({ username, password }) => redisVariables<pulumi.Input<string>>({ USERNAME: username, PASSWORD: password }),
+  kafka: ({ username, password }) => ({ APP_ENV_KAFKA_SASL_USERNAME: username, APP_ENV_KAFKA_SASL_PASSWORD: password }),
+  typesense: ({ password }) => ({ APP_ENV_TYPESENSE_API_KEY: password }),
+};
+
+/** The Secret `nx-client-NAME` in each client's namespace, with all variables of its stores. It gets a login once that works. */
+export class ClientSecrets extends pulumi.ComponentResource {
+  constructor(name: string, { clients, layer, logins }: ClientSecretsArgs, opts?: pulumi.ComponentResourceOptions) {
+    super("bana:data:ClientSecrets", name, {}, opts);
+    for (const [client, { namespace, kafka }] of Object.entries(clients)) {
+      const used = [
+        ...reconciledStores.flatMap((store) => {
+          const ready = logins[store];
+          const login = ready && ready.logins.find(({ username }) => username === client);
+          return login ? [{ store, login, ready }] : [];
+        }),
+        ...(kafka ? [{ store: "kafka" as const, login: layer.kafka.user(client), ready: layer.kafka.usersReady }] : []),
+      ];
+      const variables = used.map(({ store, login }) => ({
+        ...layer[store].sharedVariables.plain,
+        ...loginVariables[store](login),
+      }));
+      const metadata = { name: `nx-client-${client}`, namespace, labels: commonLabels };
+      new k8s.core.v1.Secret(
+        metadata.name,
+        { metadata, type: "Opaque", stringData: merged(variables) },
+        { parent: this, dependsOn: used.map(({ ready }) => ready) },
+      );
+    }
+    this.registerOutputs();
+  }
+}

@@ -1,0 +1,25 @@
+#!/bin/sh
+# Starts an empty server with the given arguments, and creates the EXTENSIONS in it. Fails with PostgreSQL's message.
+set -eu
+export LC_ALL=C PGDATA=/tmp/pgdata PGHOST=/tmp PGUSER=postgres
+export PGOPTIONS='-c search_path=pg_catalog,pg_temp -c statement_timeout=0 -c transaction_timeout=0 -c idle_session_timeout=0'
+
+# rejected SETTING LOG: ends with the first error in the log.
+rejected() {
+  echo "PostgreSQL rejects $1: $(grep -E 'FATAL|ERROR' "$2" | head -n 1 | sed -E 's/.*(FATAL|ERROR): +//')" >&2
+  exit 1
+}
+
+initdb --username=postgres --encoding=UTF8 --locale=C.UTF-8 --auth=trust --no-sync >/dev/null
+postgres "$@" -c listen_addresses= -c unix_socket_directories=/tmp >/tmp/server.log 2>&1 &
+server=$!
+until pg_isready --quiet; do
+  kill -0 "$server" 2>/dev/null || rejected postgresql.parameters /tmp/server.log
+  sleep 0.2
+done
+psql --no-psqlrc --quiet --command='select' >/tmp/psql.log 2>&1 || rejected postgresql.parameters /tmp/psql.log
+for name in $EXTENSIONS; do
+  psql --no-psqlrc --quiet --command="set search_path = public; create extension if not exists \"$name\"" >/tmp/psql.log 2>&1 ||
+    rejected "$name in postgresql.extensions" /tmp/psql.log
+done
+kill -QUIT "$server"

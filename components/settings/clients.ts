@@ -1,0 +1,127 @@
+import * as z from "zod";
+import type { DebeziumSettings } from "./debezium.ts";
+import { count, labelKey, labelValue } from "./fields.ts";
+import type { KafkaSettings } from "./kafka.ts";
+import { collectionName, type SearchSettings } from "./search.ts";
+
+const dnsLabel = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+
+const clientName = z
+  .string()
+  .regex(
+    /^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$/,
+    "is not a client name (lower case letters, digits and `-`, at most 40 characters)",
+  )
+  .refine(
+    (name) => !/^(nx(-.*)?|postgres|pgbouncer|public|none|default)$/.test(name),
+    "is reserved by a store or by the data layer",
+  );
+
+const list = (item: z.ZodString, description: string) => z.array(item).min(1).describe(description).optional();
+
+/** The rights in one store: leaving the store out is the way to have none. */
+const rights = <Shape extends z.ZodRawShape>(shape: Shape) =>
+  z
+    .strictObject(shape)
+    .refine((given) => Object.keys(given).length > 0, { message: "grants nothing", params: { remove: true } })
+    .optional();
+
+const schema = z.string().regex(/^[A-Za-z_]\w{0,62}$/, "is not the name of a schema");
+
+const keyPrefix = z.string().regex(/^[\w:{}./@=-]{1,100}$/, "is not a prefix of letters, digits and `_:{}./@=-`");
+
+const topicPrefix = z.string().regex(/^[\w.-]{1,200}$/, "is not a prefix of letters, digits, `.`, `_` and `-`");
+
+const client = z
+  .strictObject({
+    namespace: z
+      .string()
+      .regex(dnsLabel, "is not the name of a namespace")
+      .describe("Namespace of the client's pods and of its Secret `nx-client-NAME`. It must exist")
+      .default("nx-backend"),
+    podLabels: z
+      .record(labelKey(), labelValue())
+      .describe("Labels of the pods that may connect. Required outside `nx-backend`, where all pods may")
+      .default({}),
+    egressPolicy: z
+      .boolean()
+      .describe("Also create egress policies in a namespace of your own. Only for pods whose egress is denied already")
+      .default(false),
+    postgresql: rights({
+      read: list(schema, "Schemas whose tables the client may read"),
+      write: list(schema, "Schemas whose rows it may read, insert, update and delete"),
+    }),
+    redis: rights({ prefixes: list(keyPrefix, "Prefixes of the keys and channels that it may use") }),
+    kafka: rights({
+      read: list(topicPrefix, "Prefixes of the topics that it may read, in consumer groups that start with `NAME.`"),
+      write: list(topicPrefix, "Prefixes of the topics that it may create and write"),
+    }),
+    typesense: rights({
+      search: list(collectionName, "Collections or aliases that it may search"),
+      write: list(collectionName, "Collections whose documents it may search, write and delete. Excludes `search`"),
+    }),
+    passwordVersion: count(1, 1_000_000)
+      .describe("Increase it to rotate all of the client's passwords with the next `pulumi up`")
+      .default(1),
+  })
+  .superRefine(({ namespace, podLabels, postgresql, redis, kafka, typesense }, context) => {
+    if (!postgresql && !redis && !kafka && !typesense) {
+      const message = "names no store: postgresql, redis, kafka or typesense";
+      context.addIssue({ code: "custom", message, params: { remove: true } });
+    }
+    if (namespace !== "nx-backend" && Object.keys(podLabels).length === 0) {
+      const message = `is missing: they select the pods of namespace ${namespace} that may connect`;
+      context.addIssue({ code: "custom", path: ["podLabels", "app.kubernetes.io/name"], message });
+    }
+    if (typesense?.search && typesense.write) {
+      const message = "cannot go with `write`, since a key has the same rights in all its collections";
+      context.addIssue({ code: "custom", path: ["typesense", "search"], message, params: { remove: true } });
+    }
+  });
+
+export const clients = z.record(clientName, client);
+
+export type ClientSettings = z.output<typeof client>;
+export type ClientsSettings = Readonly<Record<string, ClientSettings>>;
+
+type Store = "postgresql" | "redis" | "kafka" | "typesense";
+
+/** A client of one store, with its rights there. */
+export type ClientOf<Name extends Store> = Omit<ClientSettings, Store> & {
+  readonly name: string;
+  readonly rights: NonNullable<ClientSettings[Name]>;
+};
+
+/** The clients that name a store. */
+export const clientsOf = <Name extends Store>(all: ClientsSettings, store: Name): ClientOf<Name>[] =>
+  Object.entries(all).flatMap(([name, each]) => (each[store] ? [{ ...each, name, rights: each[store] }] : []));
+
+interface Sections {
+  readonly clients: ClientsSettings;
+  readonly kafka: KafkaSettings;
+  readonly debezium: DebeziumSettings;
+  readonly search: SearchSettings;
+}
+
+/** Refuses rights on what the data layer itself writes, and a login that another setting declares. */
+export function clientsFitStores({ clients, kafka, debezium, search }: Sections, context: z.RefinementCtx): void {
+  const refuse = (path: PropertyKey[], message: string) =>
+    context.addIssue({ code: "custom", path: ["clients", ...path], message, params: { remove: true } });
+  const internal = ["__", "nx-debezium-", "strimzi."];
+  const reserved = { read: internal, write: [...internal, `${debezium.topicPrefix}.`] };
+  for (const { name, rights } of clientsOf(clients, "kafka")) {
+    if (Object.hasOwn(kafka.users, name)) refuse([name, "kafka"], `has the same login as kafka.users.${name}`);
+    for (const access of ["read", "write"] as const) {
+      rights[access]?.forEach((prefix, index) => {
+        const own = reserved[access].find((each) => each.startsWith(prefix) || prefix.startsWith(each));
+        if (own) refuse([name, "kafka", access, index], `overlaps the data layer's own topics ${own}*`);
+      });
+    }
+  }
+  for (const { name, rights } of clientsOf(clients, "typesense")) {
+    rights.write?.forEach((collection, index) => {
+      if (Object.hasOwn(search.collections, collection))
+        refuse([name, "typesense", "write", index], "is in search.collections, which only the search workers write");
+    });
+  }
+}

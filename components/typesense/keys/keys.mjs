@@ -1,0 +1,55 @@
+// Keeps Typesense's API keys for clients equal to those in the file KEYS. Keys are data: a lost volume loses them, and a restore
+// brings back revoked ones. Listens on PORT once they are as declared.
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
+
+const { KEYS, PORT, TYPESENSE_URL, TYPESENSE_API_KEY, INTERVAL_MS } = process.env;
+
+/** Tells these keys from all others, which are never changed. */
+const mark = "nx-client:";
+
+// Typesense neither shows nor changes a key, so its description has a digest of everything.
+const declared = Object.entries(JSON.parse(readFileSync(KEYS, "utf8"))).map(([client, key]) => {
+  const digest = createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 16);
+  return { ...key, description: `${mark}${client}:${digest}` };
+});
+
+async function call(method, path, body) {
+  const response = await fetch(`${TYPESENSE_URL}${path}`, {
+    method,
+    // A new connection each time: an old one may lead to a lost node.
+    headers: { "x-typesense-api-key": TYPESENSE_API_KEY, connection: "close" },
+    body: body && JSON.stringify(body),
+    signal: AbortSignal.timeout(10_000),
+  });
+  if (!response.ok) throw new Error(`${method} ${path}: HTTP ${response.status} ${await response.text()}`);
+  return response.json();
+}
+
+const lacking = (keys, others) => keys.filter((key) => !others.some((other) => other.description === key.description));
+
+/** Resolves with whether there was nothing to do. */
+async function reconcile() {
+  const existing = (await call("GET", "/keys")).keys.filter(({ description }) => description.startsWith(mark));
+  const [revoked, missing] = [lacking(existing, declared), lacking(declared, existing)];
+  for (const { id, description } of revoked) {
+    await call("DELETE", `/keys/${id}`);
+    console.log(`deleted the key ${description}`);
+  }
+  for (const key of missing) {
+    await call("POST", "/keys", key);
+    console.log(`created the key ${key.description}`);
+  }
+  return revoked.length + missing.length === 0;
+}
+
+// As process 1, Node would ignore the signal.
+process.on("SIGTERM", () => process.exit());
+const probes = createServer((socket) => socket.destroy());
+for (;;) {
+  const isAsDeclared = await reconcile().catch((error) => console.error(error.message, error.cause?.code ?? ""));
+  if (isAsDeclared && !probes.listening) probes.listen(Number(PORT));
+  await sleep(probes.listening ? Number(INTERVAL_MS) : 1000);
+}

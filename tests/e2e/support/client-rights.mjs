@@ -1,0 +1,138 @@
+// A client of all stores, with the variables of its own Secret. Prints the result of one function below as JSON: NAME ARGUMENT...
+// An error is a result too: { "refused": MESSAGE }.
+import { once } from "node:events";
+import { connect, createServer } from "node:net";
+import { Queue, Worker } from "bullmq";
+import { Cluster } from "ioredis";
+import { Kafka, logLevel } from "kafkajs";
+import pg from "pg";
+import { Client } from "typesense";
+
+const env = (name) => process.env[`APP_ENV_${name}`];
+
+const orRefusal = (result) => result.catch((error) => ({ refused: error.message }));
+
+async function inTurn(items, action) {
+  const results = [];
+  for (const item of items) results.push(await orRefusal(action(item)));
+  return results;
+}
+
+async function redis(use) {
+  const redisOptions = {
+    username: env(`${use}_REDIS_USERNAME`),
+    password: env(`${use}_REDIS_PASSWORD`),
+    maxRetriesPerRequest: null,
+  };
+  const cluster = new Cluster(env(`${use}_REDIS_CLUSTER_NODES`).split(","), {
+    redisOptions,
+    slotsRefreshTimeout: 15_000,
+  });
+  await once(cluster, "ready").catch((error) => Promise.reject(error.lastNodeError ?? error));
+  return cluster;
+}
+
+const kafka = () =>
+  new Kafka({
+    brokers: env("KAFKA_BROKERS").split(","),
+    sasl: {
+      mechanism: env("KAFKA_SASL_MECHANISM"),
+      username: env("KAFKA_SASL_USERNAME"),
+      password: env("KAFKA_SASL_PASSWORD"),
+    },
+    connectionTimeout: 10_000,
+    logLevel: logLevel.NOTHING,
+  });
+
+const typesense = () =>
+  new Client({
+    nodes: [{ protocol: env("TYPESENSE_PROTOCOL"), host: env("TYPESENSE_HOST"), port: env("TYPESENSE_PORT") }],
+    apiKey: env("TYPESENSE_API_KEY"),
+    connectionTimeoutSeconds: 30,
+    numRetries: 0,
+    logLevel: "silent",
+  });
+
+const commands = {
+  /** The rows of each statement. */
+  async sql(...statements) {
+    const client = new pg.Client({
+      host: env("POSTGRES_HOST"),
+      port: Number(env("POSTGRES_PORT")),
+      database: env("POSTGRES_DATABASE"),
+      user: env("POSTGRES_USERNAME"),
+      password: env("POSTGRES_PASSWORD"),
+    });
+    await client.connect();
+    return inTurn(statements, async (text) => (await client.query({ text, rowMode: "array" })).rows?.flat());
+  },
+
+  /** The reply to each command. */
+  async redis(...lines) {
+    const cluster = await redis("CACHE");
+    return inTurn(lines, (line) => cluster.call(...line.split(" ")));
+  },
+
+  /** What a worker makes of a job, and how many workers the queue sees. */
+  async bullmq(prefix) {
+    const options = { prefix, connection: await redis("BULLMQ") };
+    const queue = new Queue("sums", options);
+    const worker = new Worker("sums", async ({ data }) => data.number + 1, options);
+    const completed = once(worker, "completed");
+    await queue.add("increment", { number: 1 });
+    return [(await completed)[1], (await queue.getWorkers()).length];
+  },
+
+  async topics() {
+    const admin = kafka().admin({ retry: { retries: 0 } });
+    await admin.connect();
+    return admin.listTopics();
+  },
+
+  async produce(topic, value) {
+    const [admin, producer] = [kafka().admin(), kafka().producer()];
+    await Promise.all([admin.connect(), producer.connect()]);
+    await admin.createTopics({ topics: [{ topic }], waitForLeaders: false });
+    return (await producer.send({ topic, messages: [{ value }] })).map(({ errorCode }) => errorCode);
+  },
+
+  /** The value of a topic's first record. */
+  async consume(topic, groupId) {
+    const consumer = kafka().consumer({ groupId });
+    await consumer.subscribe({ topic, fromBeginning: true });
+    return new Promise((resolve) =>
+      consumer.run({ eachMessage: async ({ message }) => resolve(JSON.parse(message.value)) }),
+    );
+  },
+
+  async index(name, title) {
+    await typesense()
+      .collections()
+      .create({ name, fields: [{ name: "title", type: "string" }] });
+    return typesense().collections(name).documents().create({ id: "1", title });
+  },
+
+  search: (...names) =>
+    inTurn(names, async (name) => {
+      const { hits } = await typesense().collections(name).documents().search({ q: "*", query_by: "title" });
+      return hits.map(({ document }) => document.title);
+    }),
+
+  drop: (name) => typesense().collections(name).delete(),
+
+  /** Those of the addresses HOST:PORT that accept a connection. */
+  async open(...addresses) {
+    const attempts = addresses.map((address) => {
+      const [host, port] = address.split(":");
+      return once(connect({ host, port: Number(port) }), "connect", { signal: AbortSignal.timeout(5000) });
+    });
+    const results = await Promise.allSettled(attempts);
+    return addresses.filter((_, index) => results[index].status === "fulfilled");
+  },
+
+  /** Ends after the first connection. */
+  accept: (port) => once(createServer().listen(Number(port)), "connection").then(() => "accepted"),
+};
+
+const [command, ...args] = process.argv.slice(2);
+process.stdout.write(JSON.stringify(await orRefusal(commands[command](...args))), () => process.exit());

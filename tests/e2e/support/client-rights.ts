@@ -1,0 +1,200 @@
+/** The client of docs/parameters-and-clients.md, in a namespace of its own, on either stack. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { mandatoryPolicies } from "../../../tools/launcher/pulumi/policy-pack.ts";
+import { ApplicationPod } from "./application-pod.ts";
+import { mergeConfiguration } from "./configuration-file.ts";
+import { eventually } from "./eventually.ts";
+import { apply, get, kubectl, replacePod, type Pod } from "./kubernetes.ts";
+import { blocksOf } from "./page.ts";
+import { secretData } from "./postgresql.ts";
+import { session } from "./session.ts";
+import { configure, planned, pulumi, unset } from "./stack.ts";
+
+const namespace = "analytics";
+const secret = { namespace, name: "nx-client-reports" };
+const labelled = (name: string) => ({ "app.kubernetes.io/name": name });
+const pod = (name: string, place?: ConstructorParameters<typeof ApplicationPod>[2]) =>
+  new ApplicationPod(name, "client-rights.mjs", place);
+
+const application = pod("commerce", { namespace: "nx-backend", labels: labelled("commerce") });
+const reports = pod("reports", { namespace, labels: labelled("reports"), secret: secret.name });
+const stranger = pod("stranger", { namespace, secret: secret.name });
+
+const askIn = async (where: ApplicationPod, args: readonly string[], variables = {}): Promise<unknown> =>
+  JSON.parse(await where.run(args, { timeout: 120, variables }));
+const ask = (...args: string[]) => askIn(reports, args);
+export const askApplication = (...args: string[]) => askIn(application, args);
+
+const refused = (reason: RegExp) => ({ refused: expect.stringMatching(reason) as unknown });
+const up = () => pulumi("up", "--yes", "--skip-preview", "--suppress-outputs");
+const patience = { timeout: 180, interval: 3 };
+
+const stores = [
+  "nx-pgbouncer.nx-persistent:5432",
+  "nx-redis.nx-broker:6379",
+  "nx-kafka.nx-broker:9092",
+  "nx-typesense.nx-search:8108",
+];
+const others = ["nx-postgresql-primary.nx-persistent:5432", "nx-kafka.nx-broker:29092", "nx-debezium.nx-search:8083"];
+
+/** A use of each store, with the pod's own variables or with others. */
+const logins = (variables = {}, where = reports) =>
+  Promise.all(
+    [["sql", "select current_user"], ["redis", "acl whoami"], ["topics"], ["search", "products"]].map((args) =>
+      askIn(where, args, variables),
+    ),
+  );
+const accepted = [[["reports"]], ["reports"], expect.arrayContaining(["reports.daily"]), [["oak chair"]]];
+const denied = [
+  refused(/authentication|no such user/),
+  refused(/WRONGPASS/),
+  refused(/uthentication/),
+  [refused(/401/)],
+];
+
+interface Steps {
+  /** Runs when the stores have their data, and not yet the client. */
+  readonly before?: () => Promise<void>;
+  /** Fails PostgreSQL over or restarts it, and leaves Typesense with `products` but without the client's key. */
+  readonly disrupt: () => Promise<void>;
+}
+
+export function describeClientRights({ before, disrupt }: Steps): void {
+  let shared: object;
+  let preview: string;
+
+  beforeAll(async () => {
+    await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
+    shared = await secretData({ namespace: "nx-backend", name: "nx-shared-secret" });
+    await application.start();
+    await askApplication("sql", "create table sale.orders (id int primary key); insert into sale.orders values (1)");
+    await askApplication("sql", "create table payment.cards (id int primary key)");
+    await askApplication("index", "products", "oak chair");
+    await askApplication("index", "customers", "a name");
+    await before?.();
+    mergeConfiguration(blocksOf("docs/parameters-and-clients.md", "Clients", "yaml").join(""));
+    await configure("pgbouncer.maxDatabaseConnections", "25");
+    preview = await pulumi("preview", ...mandatoryPolicies);
+    await up();
+    await Promise.all([reports.start(), stranger.start()]);
+  });
+  afterAll(() => Promise.all([application.remove(), kubectl(["delete", "namespace", namespace, "--wait=false"])]));
+
+  test("the preview says that this Kafka enforces no rights, and a second one shows no change", async () => {
+    expect(preview).toContain("clients.reports.kafka: Kafka on StatefulSets enforces no rights");
+    expect(preview).not.toContain("restarts");
+    expect(await planned()).toEqual([]);
+  });
+
+  test("it reads and writes its schemas, also tables that are made later, and nothing else", async () => {
+    await askApplication("sql", "create table finance.totals (id serial primary key, sum int)");
+    const allowed = ["select * from sale.orders", "insert into finance.totals (sum) values (7) returning *"];
+    const forbidden = ["select * from payment.cards", "delete from sale.orders", "create table finance.own ()"];
+    expect(await ask("sql", ...allowed, ...forbidden, "drop table finance.totals")).toEqual([
+      [1],
+      [1, 7],
+      ...forbidden.map(() => refused(/permission denied/)),
+      refused(/must be owner/),
+    ]);
+  });
+
+  test("it uses Redis and BullMQ with its prefixes, and neither others' keys nor FLUSHALL", async () => {
+    const forbidden = ["get session:1", "flushall", "scan 0", "publish news hello"];
+    expect(await ask("redis", "set reports:a 1", "set reports:b 2", "get reports:a", ...forbidden)).toEqual([
+      ...["OK", "OK", "1"],
+      ...forbidden.map(() => refused(/NOPERM/)),
+    ]);
+    expect(await ask("bullmq", "{reports}")).toEqual([2, 1]);
+  });
+
+  test("it reads change events and writes a topic", async () => {
+    await eventually(async () => expect(await ask("topics")).toContain("nx_seller_core.sale.orders"), patience);
+    expect(await ask("consume", "nx_seller_core.sale.orders", "reports.orders")).toMatchObject({ after: { id: 1 } });
+    expect(await ask("produce", "reports.daily", "7")).toEqual([0]);
+  });
+
+  test("it searches its collection, no other one, and cannot delete it", async () => {
+    expect(await ask("search", "products", "customers")).toEqual([["oak chair"], refused(/401/)]);
+    expect(await ask("drop", "products")).toEqual(refused(/401/));
+  });
+
+  test("it reaches only the ports of its logins, and a pod without its labels none", async () => {
+    const all = ["open", ...stores, ...others];
+    expect(await Promise.all([askIn(reports, all), askIn(stranger, all)])).toEqual([stores, []]);
+    expect(await kubectl(["get", "networkpolicies", "--namespace", namespace, "--output=name"])).toBe("");
+  });
+
+  test("the policies of docs/network.md admit an ingress controller to a service", async () => {
+    const controller = pod("controller", { namespace, labels: labelled("ingress-nginx"), secret: secret.name });
+    const policies = blocksOf("docs/network.md", "Policies of your own", "yaml").join("---\n");
+    await controller.start();
+    const { podIP = "" } = (await get<Pod>("pod", { namespace: "nx-backend", name: "commerce" })).status;
+    const open = ["open", `${podIP}:3000`];
+    const listening = askApplication("accept", "3000");
+    expect(await askIn(controller, open)).toEqual([]);
+    await kubectl(
+      ["apply", "--filename=-"],
+      policies.replace("metadata.name: ingress-nginx", `metadata.name: ${namespace}`),
+    );
+    expect(await askIn(stranger, open)).toEqual([]);
+    expect(await askIn(controller, open)).toHaveLength(1);
+    expect(await listening).toBe("accepted");
+  });
+
+  test("its logins outlast restarts and the loss of Typesense's keys", async () => {
+    await Promise.all([disrupt(), replacePod({ namespace: "nx-broker", name: "nx-redis-0" })]);
+    await eventually(async () => expect(await logins()).toEqual(accepted), patience);
+    expect(await ask("redis", "get reports:a", "get reports:b", "get {reports}:sums:id")).toEqual(["1", "2", "1"]);
+  });
+
+  test("a state that takes the layer over keeps its passwords", async () => {
+    const variables = await secretData(secret);
+    const { deployment, version } = JSON.parse(await pulumi("stack", "export")) as { deployment: object; version: 3 };
+    const empty = join(session().stateDir, "empty-state.json");
+    writeFileSync(empty, JSON.stringify({ version, deployment: { ...deployment, resources: [] } }));
+    await pulumi("stack", "import", "--file", empty);
+    const mark = ["configmap", "nx-data-layer", "--namespace=nx-persistent", "--output=jsonpath={.data.state}"];
+    await configure("cluster.takeOver", await kubectl(["get", ...mark]));
+    await up();
+    expect(await secretData(secret)).toEqual(variables);
+    expect(await logins()).toEqual(accepted);
+  });
+
+  test("one update narrows its rights, rotates its passwords and opens a namespace that denies egress", async () => {
+    const spec = { podSelector: {}, policyTypes: ["Egress"] };
+    await apply({
+      apiVersion: "networking.k8s.io/v1",
+      kind: "NetworkPolicy",
+      metadata: { namespace, name: "deny" },
+      spec,
+    });
+    await unset("clients.reports.postgresql.write");
+    await unset("clients.reports.redis.prefixes[0]");
+    await configure("clients.reports.passwordVersion", "2");
+    await configure("clients.reports.egressPolicy", "true");
+    await pulumi("up", "--yes", "--skip-preview", "--suppress-outputs", ...mandatoryPolicies);
+    const rotated = await secretData(secret);
+    expect(await logins()).toEqual(denied);
+    expect(await logins(rotated)).toEqual(accepted);
+    expect(await askIn(reports, ["sql", "table sale.orders", "table finance.totals"], rotated)).toEqual([
+      [1],
+      refused(/permission denied/),
+    ]);
+    expect(await askIn(reports, ["redis", "get reports:a"], rotated)).toEqual([refused(/NOPERM/)]);
+  });
+
+  test("after its removal, its logins are refused and its data is still there", async () => {
+    const variables = await secretData(secret);
+    await pulumi("config", "rm", "bana-data-layer:clients");
+    await up();
+    // From nx-backend, whose pods still reach the stores.
+    expect(await logins(variables, application)).toEqual(denied);
+    expect(await kubectl(["get", "secrets", "--namespace", namespace, "--output=name"])).toBe("");
+    expect(await askApplication("sql", "table finance.totals")).toEqual([[1, 7]]);
+    expect(await askApplication("redis", "get reports:a")).toEqual(["1"]);
+    expect(await askApplication("topics")).toContain("reports.daily");
+    expect(await secretData({ namespace: "nx-backend", name: "nx-shared-secret" })).toEqual(shared);
+    expect(await planned()).toEqual([]);
+  });
+}

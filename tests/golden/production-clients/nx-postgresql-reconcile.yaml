@@ -1,0 +1,145 @@
+ConfigMap nx-persistent/nx-postgresql-reconcile (not in production):
+  apiVersion: v1
+  data:
+    clients.sql: components/postgresql/reconcile/clients.sql 6469b7b21455
+    extensions.sql: components/postgresql/reconcile/extensions.sql 21ebd063496c
+    reconcile.sql: components/postgresql/reconcile/reconcile.sql 5e50e76d67ab
+    timeouts.sql: components/postgresql/reconcile/timeouts.sql 01e5283977e0
+  kind: ConfigMap
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-reconcile
+    namespace: nx-persistent
+Job nx-persistent/nx-postgresql-reconcile (not in production):
+  apiVersion: batch/v1
+  kind: Job
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/name: nx-postgresql-reconcile
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-reconcile
+    namespace: nx-persistent
+  spec:
+    activeDeadlineSeconds: 900
+    backoffLimit: 3
+    template:
+      metadata:
+        annotations:
+          checksum/client-reports: 9b95e697494834fcb3c35c1c5a0f912a8bdd2b0971aeb5c7d62b94c0f5ceaffa
+          checksum/files: cc6e9d6adc4c85b9a6a543d3ac0bc3411103515086bf871e5505a2436f49a319
+          checksum/primary-server: nx-postgresql
+        labels:
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: nx-postgresql-reconcile
+          app.kubernetes.io/part-of: bana-data-layer
+      spec:
+        automountServiceAccountToken: false
+        containers:
+          - command:
+              - env
+              - PGOPTIONS=-c search_path=pg_catalog,pg_temp
+              - psql
+              - --no-psqlrc
+              - --quiet
+              - --tuples-only
+              - --no-align
+              - --file=/scripts/reconcile.sql
+            env:
+              - name: PGHOST
+                value: nx-postgresql-primary.nx-persistent.svc.cluster.local
+              - name: PGPORT
+                value: "5432"
+              - name: PGDATABASE
+                value: nx_seller_core
+              - name: PGUSER
+                value: postgres
+              - name: PGPASSWORD
+                valueFrom:
+                  secretKeyRef:
+                    key: password
+                    name: nx-postgresql-superuser-secret
+              - name: PGCONNECT_TIMEOUT
+                value: "30"
+              - name: DECLARED
+                value: '{"clients":{"reports":{"read":["sale"]}},"extensions":["vector"],"timeouts":{"lock_timeout":"5s"},"ownRoles":["cdc_user"]}'
+              - name: VERIFIERS
+                value: /credentials/verifiers
+            image: postgres:17-alpine
+            name: reconcile
+            resources:
+              limits:
+                cpu: 500m
+                memory: 128Mi
+              requests:
+                cpu: 50m
+                memory: 32Mi
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                  - ALL
+              readOnlyRootFilesystem: true
+            terminationMessagePolicy: FallbackToLogsOnError
+            volumeMounts:
+              - mountPath: /scripts
+                name: scripts
+                readOnly: true
+              - mountPath: /credentials
+                name: verifiers
+                readOnly: true
+        enableServiceLinks: false
+        nodeSelector:
+          node.kubernetes.io/pool: default
+        restartPolicy: OnFailure
+        securityContext:
+          fsGroup: 70
+          fsGroupChangePolicy: OnRootMismatch
+          runAsGroup: 70
+          runAsNonRoot: true
+          runAsUser: 70
+          seccompProfile:
+            type: RuntimeDefault
+        terminationGracePeriodSeconds: 5
+        volumes:
+          - configMap:
+              name: nx-postgresql-reconcile
+            name: scripts
+          - name: verifiers
+            secret:
+              defaultMode: 288
+              secretName: nx-postgresql-reconcile
+RandomPassword nx-postgresql-client-reports-password (not in production):
+  keepers:
+    version: "1"
+  length: 32
+  special: false
+Secret nx-persistent/nx-postgresql-client-reports (not in production):
+  apiVersion: v1
+  kind: Secret
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-client-reports
+    namespace: nx-persistent
+  stringData:
+    secret:
+      password: generated-nx-postgresql-client-reports-password
+      username: reports
+  type: Opaque
+Secret nx-persistent/nx-postgresql-reconcile (not in production):
+  apiVersion: v1
+  kind: Secret
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-reconcile
+    namespace: nx-persistent
+  stringData:
+    secret:
+      verifiers: '{"reports":"SCRAM-SHA-256$4096:gJDScixZeRFSemmlg5o5kQ==$+F2XObMUMJ6mtSds0379q6oQV5EM45a4FptclIgUZQw=:8kj659K/wPRNQOrCVWVjE4R599JlEbL23iGGLFe9xB0="}'
+  type: Opaque

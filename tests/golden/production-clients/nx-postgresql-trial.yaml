@@ -1,0 +1,118 @@
+ConfigMap nx-persistent/nx-postgresql-trial (not in production):
+  apiVersion: v1
+  data:
+    trial.sh: components/postgresql/trial.sh 524d3ebb15d7
+  kind: ConfigMap
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-trial
+    namespace: nx-persistent
+Job nx-persistent/nx-postgresql-trial (not in production):
+  apiVersion: batch/v1
+  kind: Job
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/name: nx-postgresql-trial
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-trial
+    namespace: nx-persistent
+  spec:
+    activeDeadlineSeconds: 900
+    backoffLimit: 0
+    template:
+      metadata:
+        annotations:
+          checksum/files: 524d3ebb15d732483a6c9cea3301f50ff27f782fba91ecf1ec4767a9ef23fd40
+        labels:
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: nx-postgresql-trial
+          app.kubernetes.io/part-of: bana-data-layer
+      spec:
+        automountServiceAccountToken: false
+        containers:
+          - args:
+              - -c
+              - wal_level=logical
+              - -c
+              - max_wal_senders=10
+              - -c
+              - max_replication_slots=10
+              - -c
+              - shared_buffers=512MB
+              - -c
+              - effective_cache_size=1536MB
+              - -c
+              - work_mem=8MB
+              - -c
+              - maintenance_work_mem=128MB
+              - -c
+              - max_connections=150
+              - -c
+              - random_page_cost=1.1
+              - -c
+              - effective_io_concurrency=200
+              - -c
+              - log_statement=ddl
+              - -c
+              - log_min_duration_statement=1000
+              - -c
+              - password_encryption=scram-sha-256
+              - -c
+              - timezone=Asia/Ho_Chi_Minh
+              - -c
+              - shared_preload_libraries=pg_stat_statements
+              - -c
+              - max_wal_size=4GB
+              - -c
+              - lock_timeout=5s
+            command:
+              - sh
+              - /scripts/trial.sh
+            env:
+              - name: EXTENSIONS
+                value: vector
+            image: ghcr.io/cloudnative-pg/postgresql:17.11-standard-trixie
+            name: trial
+            resources:
+              limits:
+                cpu: "1"
+                memory: 4Gi
+              requests:
+                cpu: 50m
+                memory: 64Mi
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                  - ALL
+              readOnlyRootFilesystem: true
+            terminationMessagePolicy: FallbackToLogsOnError
+            volumeMounts:
+              - mountPath: /scripts
+                name: scripts
+                readOnly: true
+              - mountPath: /tmp
+                name: tmp
+        enableServiceLinks: false
+        nodeSelector:
+          node.kubernetes.io/pool: default
+        restartPolicy: Never
+        securityContext:
+          fsGroup: 26
+          fsGroupChangePolicy: OnRootMismatch
+          runAsGroup: 26
+          runAsNonRoot: true
+          runAsUser: 26
+          seccompProfile:
+            type: RuntimeDefault
+        terminationGracePeriodSeconds: 1
+        volumes:
+          - configMap:
+              name: nx-postgresql-trial
+            name: scripts
+          - emptyDir:
+              sizeLimit: 1Gi
+            name: tmp

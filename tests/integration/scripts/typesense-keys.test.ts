@@ -1,0 +1,81 @@
+import { afterAll, afterEach, beforeAll, expect, test } from "@jest/globals";
+import { spawn, type ChildProcess } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { connect } from "node:net";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { keyRights } from "../../../components/typesense/keys/keys.ts";
+import { clientOf } from "../../../components/search/worker/typesense.ts";
+import { eventually } from "../../e2e/support/eventually.ts";
+import { TypesenseNodes } from "./typesense-nodes.ts";
+
+const nodes = new TypesenseNodes();
+const url = `http://${nodes.address(60)}:8108`;
+const as = (key: string) => clientOf(url, key, 20);
+const admin = as("secret");
+const folder = mkdtempSync(path.join(tmpdir(), "bana-keys-"));
+const port = 28180;
+let pod: ChildProcess;
+
+/** Starts the pod, and waits until it is ready. Each key's value is its client's name. */
+async function declare(clients: Readonly<Record<string, Parameters<typeof keyRights>[0]>>): Promise<void> {
+  const keys = Object.entries(clients).map(([name, rights]) => [name, { ...keyRights(rights), value: name }]);
+  const KEYS = path.join(folder, "keys");
+  writeFileSync(KEYS, JSON.stringify(Object.fromEntries(keys)));
+  const env = { KEYS, PORT: String(port), TYPESENSE_URL: url, TYPESENSE_API_KEY: "secret", INTERVAL_MS: "100" };
+  const script = path.resolve(import.meta.dirname, "../../../components/typesense/keys/keys.mjs");
+  pod = spawn(process.execPath, [script], { env, stdio: "ignore" });
+  await eventually(() => once(connect(port, "127.0.0.1"), "connect"), { interval: 0.1 });
+}
+
+const search = (key: string, name: string) =>
+  as(key).collections(name).documents().search({ q: "*", query_by: "title" });
+const forbidden = { httpStatus: 401 };
+const descriptions = async () => (await admin.keys().retrieve()).keys.map(({ description }) => description);
+
+beforeAll(async () => {
+  await nodes.start(60);
+  for (const name of ["products_1", "products2"])
+    await admin.collections().create({ name, fields: [{ name: "title", type: "string" }] });
+  await admin.aliases().upsert("products", { collection_name: "products_1" });
+  await admin.keys().create({ description: "a person's", actions: ["*"], collections: ["*"] });
+});
+afterEach(async () => {
+  pod.kill();
+  await once(pod, "close");
+});
+afterAll(async () => {
+  await nodes.remove();
+  rmSync(folder, { recursive: true });
+});
+
+test("one key searches an alias, also as the parent of scoped keys, and another writes documents", async () => {
+  await declare({ reader: { search: ["products"] }, writer: { write: ["products2"] } });
+  const scoped = admin.keys().generateScopedSearchKey("reader", { limit_hits: 50 });
+  for (const key of ["reader", scoped]) await expect(search(key, "products")).resolves.toMatchObject({ found: 0 });
+  await expect(search("reader", "products2")).rejects.toMatchObject(forbidden);
+  await expect(as("reader").collections("products").documents().create({ title: "a" })).rejects.toMatchObject(
+    forbidden,
+  );
+  await as("writer")
+    .collections("products2")
+    .documents()
+    .import([{ title: "a" }]);
+  await expect(search("writer", "products2")).resolves.toMatchObject({ found: 1 });
+  await expect(as("writer").collections("products2").delete()).rejects.toMatchObject(forbidden);
+  await expect(as("writer").keys().retrieve()).rejects.toMatchObject(forbidden);
+});
+
+test("changed rights keep the key's value, and a removed client loses its key", async () => {
+  await declare({ reader: { search: ["products2"] } });
+  await expect(search("reader", "products2")).resolves.toMatchObject({ found: 1 });
+  await expect(search("reader", "products")).rejects.toMatchObject(forbidden);
+  await expect(search("writer", "products2")).rejects.toMatchObject(forbidden);
+});
+
+test("a revoked key that a restore brings back goes again, and a person's stays", async () => {
+  await declare({});
+  await admin.keys().create({ description: "nx-client:writer:0123", actions: ["*"], collections: ["*"] });
+  await eventually(async () => expect(await descriptions()).toEqual(["a person's"]), { interval: 0.1 });
+});

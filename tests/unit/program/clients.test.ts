@@ -1,0 +1,119 @@
+import { describe, expect, test } from "@jest/globals";
+import { findReconcilers, storesToReconcile } from "../../../components/clients.ts";
+import { commonLabels } from "../../../components/contract/names.ts";
+import { flows } from "../../../components/network/flows.ts";
+import { foreignDnsPolicies, policiesFor } from "../../../components/network/policies.ts";
+import { findPasswords, usedPassword } from "../../../components/ownership/passwords.ts";
+import { clusterWith } from "./cluster.ts";
+import { findings, matching, named, problemsWith, settingsWith } from "./preflight.ts";
+
+const podLabels = { app: "reports" };
+const redis = { prefixes: ["reports:"] };
+const reports = (given: object) => ({ clients: { reports: given } });
+
+test.each<[object, RegExp]>([
+  [{ clients: { postgres: { redis } } }, /is reserved/],
+  [{ clients: { nx: { redis } } }, /is reserved/],
+  [{ clients: { cdc_user: { redis } } }, /is not a client name/],
+  [reports({}), /names no store/],
+  [reports({ redis: {} }), /grants nothing/],
+  [reports({ postgresql: { read: [] } }), /is empty/],
+  [reports({ redis: { prefixes: ["a +@all"] } }), /is not a prefix/],
+  [reports({ redis: { prefixes: ["*"] } }), /is not a prefix/],
+  [reports({ redis, namespace: "analytics" }), /podLabels\["app.kubernetes.io\/name"\] is missing/],
+  [reports({ kafka: { write: ["nx"] } }), /overlaps the data layer's own topics/],
+  [reports({ kafka: { write: ["nx_seller_core.sale."] } }), /overlaps .* nx_seller_core\.\*/],
+  [reports({ kafka: { read: ["nx-debezium-configs"] } }), /overlaps/],
+  [
+    { ...reports({ kafka: { read: ["a"] } }), kafka: { users: { reports: {} } } },
+    /same login as kafka\.users\.reports/,
+  ],
+  [reports({ typesense: { search: [".*"] } }), /is not a name/],
+  [reports({ typesense: { write: ["nx_search_state"] } }), /has the word `nx_`/],
+  [reports({ typesense: { search: ["a"], write: ["b"] } }), /cannot go with `write`/],
+  [
+    {
+      ...reports({ typesense: { write: ["brands"] } }),
+      search: { collections: { brands: { documents: "sale.brands", fields: [{ name: "title", type: "string" }] } } },
+    },
+    /only the search workers write/,
+  ],
+  [
+    { ...reports({ postgresql: { read: ["sale"] } }), pgbouncer: { replicas: 2 } },
+    /maxConnections: 100 is below 150: .*2 pools .* pgbouncer\.maxDatabaseConnections/,
+  ],
+])("%j is refused", (given, reason) => {
+  expect(problemsWith(given)).toEqual(matching(reason));
+});
+
+describe("network policies", () => {
+  /** Those that a client of Redis adds. */
+  const added = (given: object) => {
+    const all = (settings = settingsWith()) =>
+      [...policiesFor(flows(settings)), ...foreignDnsPolicies(flows(settings), settings.cluster.dns)].map(
+        ({ namespace, name }) => `${namespace}/${name}`,
+      );
+    return all(settingsWith(reports({ redis, podLabels, ...given }))).filter((name) => !all().includes(name));
+  };
+  const ingress = "nx-broker/allow-redis-from-clients";
+
+  test("select no pod of a foreign namespace unasked", () => {
+    expect(added({ namespace: "analytics" })).toEqual([ingress]);
+  });
+
+  test("open egress and DNS there with egressPolicy", () => {
+    expect(added({ namespace: "analytics", egressPolicy: true })).toEqual([
+      "analytics/allow-client-reports",
+      ingress,
+      "analytics/allow-client-reports.dns",
+    ]);
+  });
+
+  test("open both ends in the layer's namespaces, and nx-backend needs none", () => {
+    expect(added({ namespace: "nx-app" })).toEqual(["nx-app/allow-client-reports", ingress]);
+    expect(added({})).toEqual([]);
+  });
+});
+
+describe("preflight", () => {
+  const settings = reports({ redis, podLabels, namespace: "analytics", egressPolicy: true });
+  const namespace = named("v1", "Namespace", "analytics");
+  const policy = (podSelector: object, labels = {}) => ({
+    ...named("networking.k8s.io/v1", "NetworkPolicy", "analytics/deny", {
+      spec: { podSelector, policyTypes: ["Egress"] },
+    }),
+    metadata: { namespace: "analytics", name: "deny", labels },
+  });
+
+  test("names a missing namespace", async () => {
+    expect(await findings({ settings })).toEqual(matching(/^error: .*`kubectl create namespace analytics`/));
+  });
+
+  test("refuses an egress policy that would be the first for these pods", async () => {
+    for (const other of [policy({ matchLabels: { app: "other" } }), policy({}, commonLabels)])
+      expect(await findings({ settings, has: [namespace, other] })).toEqual(matching(/^error: .*would cut them off/));
+    expect(await findings({ settings, has: [namespace, policy({})] })).toEqual([]);
+  });
+});
+
+test("only a store that has or had something to reconcile gets a reconciler", async () => {
+  expect(storesToReconcile(settingsWith({ postgresql: { parameters: { jit: "off" } } }))).toEqual([]);
+  expect(storesToReconcile(settingsWith({ postgresql: { extensions: ["cube"] }, ...reports({ redis }) }))).toEqual([
+    "postgresql",
+    "redis",
+  ]);
+  const running = await findReconcilers(clusterWith([named("v1", "ConfigMap", "nx-search/nx-typesense-keys")]));
+  expect(storesToReconcile(settingsWith(), running)).toEqual(["typesense"]);
+});
+
+test("a takeover gives no other login the shared password", async () => {
+  const data = { APP_ENV_CACHE_REDIS_PASSWORD: "YWRtaW4=", APP_ENV_TYPESENSE_API_KEY: "YWRtaW4=" };
+  const found = await findPasswords(clusterWith([named("v1", "Secret", "nx-backend/nx-shared-secret", { data })]));
+  const names = ["nx-redis", "nx-redis-client-a", "nx-redis-metrics-secret", "nx-typesense-client-a"];
+  expect(names.map((name) => usedPassword(found(`${name}-password`)))).toEqual([
+    "admin",
+    undefined,
+    undefined,
+    undefined,
+  ]);
+});

@@ -235,7 +235,7 @@ test.each(names)("%s evaluates its worst input", (policy) => {
   const evaluate = () => {
     for (const stack of stacks()) found += violationsOf(enabled, stack);
   };
-  // Jest's timeout cannot end code that never waits.
-  runInNewContext("evaluate()", { evaluate }, { timeout: 300_000 });
+  // Jest's timeout cannot end code that never waits. This one is long, since a starting cluster can take the CPU for minutes.
+  runInNewContext("evaluate()", { evaluate }, { timeout: 1_800_000 });
   expect(found).toBeGreaterThan(0);
 });

@@ -20,7 +20,8 @@ export function integrationSteps(checkout: string, cacheDir: string): readonly S
   const problems = serverProblems();
   // As the namespace's first process, the shell reaps the children of killed servers.
   const wrapper = [...inPidNamespace, "/bin/sh", "-c", '"$@"; exit', "init"];
-  const jest = { cwd: checkout, config: "tests/jest.config.mjs", wrapper, givesWay: true };
+  // These tests have deadlines, so they must not give way to a starting cluster as the unit tests do.
+  const jest = { cwd: checkout, config: "tests/jest.config.mjs", wrapper };
   return [
     {
       name: "integration tests",

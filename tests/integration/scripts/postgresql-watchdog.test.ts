@@ -166,5 +166,6 @@ test("the pod is ready while the Clusters can be read", async () => {
   await eventually(async () => expect(await status()).toBe(503), { interval: 0.05 });
   refusal = () => undefined;
   await eventually(async () => expect(await status()).toBe(200), { interval: 0.05 });
+  await eventually(() => log().endsWith("again\n"), { interval: 0.05 });
   expect(log()).toMatch(/^cannot check the primaries: OSError: GET .*HTTP 403 .*\nthe Clusters can be read again\n$/);
 });

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { quantity } from "./fields.ts";
 import { parseQuantity } from "./quantity.ts";
 
-interface Amounts {
+export interface Amounts {
   readonly cpu: string;
   readonly memory: string;
 }

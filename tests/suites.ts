@@ -139,10 +139,16 @@ export const suites: readonly Suite[] = [
     covers: ["components/operators", "components/network", "components/ownership", "components/kafka/strimzi"],
   },
   {
+    name: "production-archive",
+    stack: "local-production",
+    files: production("postgresql-backup"),
+    covers: ["components/postgresql/cloudnative-pg", "components/object-store", "tools/launcher/backups"],
+  },
+  {
     name: "production-recovery",
     stack: "local-production",
-    files: production("postgresql-backup", "postgresql-recovery"),
-    covers: ["components/postgresql/cloudnative-pg", "components/object-store", "tools/launcher/backups"],
+    files: production("postgresql-recovery"),
+    covers: ["components/postgresql/cloudnative-pg", "components/object-store"],
   },
   {
     name: "production-failover",

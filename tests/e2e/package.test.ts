@@ -42,16 +42,31 @@ test("the package makes the data layer in another program, with one SDK", async 
   expect(JSON.parse(await user.type("npm ls --json @pulumi/pulumi"))).not.toHaveProperty("problems");
 });
 
-test("the package has the types for the program of `pulumi new`", async () => {
-  cpSync(path.join(checkout, "template"), path.join(user.folder, "new"), { recursive: true });
-  const mistake = '// @ts-expect-error\nawait DataLayer.create("bana", { redis: { masters: "3" } });';
-  appendFileSync(path.join(user.folder, "new/index.ts"), mistake);
-  const compiler = path.join(checkout, "node_modules/typescript/lib/tsc.js");
-  await user.type(`node ${compiler} --noEmit --strict --skipLibCheck --module nodenext --target es2022 new/index.ts`);
+describe("the program of `pulumi new`", () => {
+  beforeAll(() => user.type(`pulumi new ${checkout}/template --dir new --generate-only --yes`));
+
+  test("previews the layer", async () => {
+    user.copySettings("new");
+    const plan = await user.type(
+      "export PATH=$PWD/node_modules/.bin:$PATH",
+      `pulumi login ${user.backend}`,
+      "pulumi --cwd new stack init new",
+      "mv Pulumi.new.yaml new",
+      "pulumi --cwd new preview",
+    );
+    expect(plan).toMatch(/StatefulSet nx-redis +create/);
+  });
+
+  test("has the package's types", async () => {
+    const mistake = '// @ts-expect-error\nawait DataLayer.create("bana", { redis: { masters: "3" } });';
+    appendFileSync(path.join(user.folder, "new/index.ts"), mistake);
+    const compiler = path.join(checkout, "node_modules/typescript/lib/tsc.js");
+    await user.type(`node ${compiler} --noEmit --strict --skipLibCheck --module nodenext --target es2022 new/index.ts`);
+  });
 });
 
 test("DataLayer.create previews the layer in the given cluster, with its checks", async () => {
-  useProgram("composed.mjs");
+  useProgram("composed.cjs");
   await user.createStack("composed");
   user.copySettings("composed");
   const plan = await user.type(

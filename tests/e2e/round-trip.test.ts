@@ -51,15 +51,8 @@ async function startPod(pod: Named, envFrom: readonly object[]): Promise<void> {
   await kubectl(["wait", "--for=condition=ready", "--timeout=300s", "pod", pod.name, "--namespace", pod.namespace]);
 }
 
-const addressOf = (namespace: string, service: string): Promise<string> =>
-  kubectl([
-    "get",
-    "service",
-    service,
-    "--namespace",
-    namespace,
-    "--output=jsonpath={.spec.clusterIP}:{.spec.ports[0].port}",
-  ]);
+const addressOf = (namespace: string, service: string, port: number): Promise<string> =>
+  kubectl(["get", "service", service, "--namespace", namespace, `--output=jsonpath={.spec.clusterIP}:${port}`]);
 
 beforeAll(async () => {
   for (const [path, value] of Object.entries(settings)) await configure(path, value);
@@ -103,12 +96,12 @@ test("search finds the row, and follows its update", async () => {
 
 test("network policies are enforced: only nx-backend reaches the stores, and no application reaches Debezium", async () => {
   const stores = await Promise.all([
-    addressOf("nx-persistent", "nx-pgbouncer"),
-    addressOf("nx-broker", "nx-redis"),
-    addressOf("nx-broker", "nx-kafka"),
-    addressOf("nx-search", "nx-typesense"),
+    addressOf("nx-persistent", "nx-pgbouncer", 5432),
+    addressOf("nx-broker", "nx-redis", 6379),
+    addressOf("nx-broker", "nx-kafka", 9092),
+    addressOf("nx-search", "nx-typesense", 8108),
   ]);
-  const all = [...stores, await addressOf("nx-search", "nx-debezium")];
+  const all = [...stores, await addressOf("nx-search", "nx-debezium", 8083)];
   expect(await Promise.all([ask("open", ...all), askIn(stranger, "open", ...all)])).toEqual([stores, []]);
 });
 

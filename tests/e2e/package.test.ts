@@ -46,14 +46,9 @@ describe("the program of `pulumi new`", () => {
   beforeAll(() => user.type(`pulumi new ${checkout}/template --dir new --generate-only --yes`));
 
   test("previews the layer", async () => {
+    await user.createStack("new", "new");
     user.copySettings("new");
-    const plan = await user.type(
-      "export PATH=$PWD/node_modules/.bin:$PATH",
-      `pulumi login ${user.backend}`,
-      "pulumi --cwd new stack init new",
-      "mv Pulumi.new.yaml new",
-      "pulumi --cwd new preview",
-    );
+    const plan = await user.type("mv Pulumi.new.yaml new", "pulumi --cwd new preview");
     expect(plan).toMatch(/StatefulSet nx-redis +create/);
   });
 

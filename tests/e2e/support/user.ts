@@ -46,12 +46,12 @@ export class User {
     cpSync(session().configFile, join(this.folder, `Pulumi.${stack}.yaml`));
   }
 
-  /** Creates an empty stack in the user's backend. */
-  async createStack(stack: string): Promise<void> {
+  /** Creates an empty stack in the user's backend, for the program in a folder. */
+  async createStack(stack: string, folder = "."): Promise<void> {
     await this.type(
       "export PATH=$PWD/node_modules/.bin:$PATH",
       `pulumi login ${this.backend}`,
-      `pulumi stack select --create ${stack}`,
+      `pulumi --cwd ${folder} stack select --create ${stack}`,
     );
   }
 

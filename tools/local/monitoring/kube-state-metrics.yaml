@@ -11,7 +11,7 @@ metadata:
   name: bana:kube-state-metrics
 rules:
   - apiGroups: [""]
-    resources: [persistentvolumeclaims, pods]
+    resources: [nodes, persistentvolumeclaims, pods]
     verbs: [list, watch]
   - apiGroups: [apps]
     resources: [deployments, statefulsets]
@@ -49,7 +49,9 @@ spec:
       containers:
         - name: kube-state-metrics
           image: ${KUBE_STATE_METRICS_IMAGE}
-          args: ["--resources=cronjobs,deployments,jobs,persistentvolumeclaims,pods,statefulsets"]
+          args:
+            - --resources=cronjobs,deployments,jobs,nodes,persistentvolumeclaims,pods,statefulsets
+            - --metric-labels-allowlist=nodes=[topology.kubernetes.io/zone]
           ports:
             - { name: http-metrics, containerPort: 8080 }
           resources:

@@ -182,8 +182,14 @@ export const suites: readonly Suite[] = [
   {
     name: "production-search",
     stack: "local-production",
-    files: production("search", "monitoring"),
-    covers: ["components/search", "components/monitoring"],
+    files: production("search"),
+    covers: ["components/search"],
+  },
+  {
+    name: "production-monitoring",
+    stack: "local-production",
+    files: production("monitoring"),
+    covers: ["components/monitoring", "tools/local/monitoring"],
   },
   {
     name: "production-clients",

@@ -24,7 +24,7 @@ const logs = join(checkout, ".state", "test");
 const help = `Usage: npm test [-- full | TIER... [NAME...]] [--keep] [-t TEXT]
        npm test -- e2e --context NAME [--stack local-production]
 
-Without arguments: every tier that this machine can run; of e2e, suite core and the start of a production layer.
+Without arguments: every tier that this machine can run; of e2e, suite core.
 With arguments, or with CI set, a tier that cannot run fails.
 
   full         all tiers with all suites

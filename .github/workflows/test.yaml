@@ -1,4 +1,5 @@
-# Pull requests and main: `npm test`. Every night: each suite, and the default images on kind.
+# Pull requests and main: `npm test`, and the start of a production layer.
+# Every night: each suite, and the default images on kind.
 name: Test
 on:
   pull_request:
@@ -20,7 +21,7 @@ jobs:
   runs:
     runs-on: ubuntu-latest
     outputs:
-      words: ${{ steps.suites.outputs.words || '[""]' }}
+      words: ${{ steps.suites.outputs.words || '["", "e2e production provision"]' }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0

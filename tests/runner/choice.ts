@@ -23,7 +23,7 @@ export interface Choice {
 export function choiceOf(words: readonly string[], only?: string): Choice {
   if (only !== undefined && (only === "" || words.length < 2 || words[0] !== "e2e"))
     throw new UsageError(`-t chooses among end-to-end tests of some files: npm test -- e2e NAME... -t TEXT. ${help}`);
-  if (words.length === 0) return { tiers, suites: suitesOf(["core", production, "provision"]) };
+  if (words.length === 0) return { tiers, suites: suitesOf(["core"]) };
   if (words.length === 1 && words[0] === full) return { tiers, suites };
   const named = tiers.filter((tier) => words.includes(tier));
   const names = words.filter((word) => !tiers.some((tier) => tier === word));

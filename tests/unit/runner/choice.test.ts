@@ -5,9 +5,9 @@ import { suites } from "../../suites.ts";
 const selected = (...words: string[]) =>
   Object.fromEntries(choiceOf(words).suites.map(({ name, files }) => [name, files]));
 
-test("without words: every tier, the core suite and the start of a production layer", () => {
+test("without words: every tier, and the core suite", () => {
   expect(choiceOf([]).tiers).toEqual(tiers);
-  expect(selected()).toEqual({ ...selected("e2e", "core"), "production-install": ["production/provision"] });
+  expect(selected()).toEqual(selected("e2e", "core"));
 });
 
 test("full runs everything, tiers can be combined, and e2e alone has all suites", () => {

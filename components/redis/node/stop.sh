@@ -15,6 +15,17 @@ replicas() {
   myself cluster nodes | awk -v id="$id" '$4 == id && $3 !~ /fail|noaddr/ { sub(/:[0-9]*@.*/, "", $2); print $2 }'
 }
 
+# followers [-h ADDRESS]: prints the number of replicas that follow this node, or that one.
+followers() {
+  myself "$@" info replication | grep -c '^slave[0-9]*:.*state=online' || :
+}
+
+# Succeeds if this node is a replica, and its master answers and has only one follower.
+is_needed() {
+  master=$(myself info replication | tr -d '\r' | sed -n 's/^master_host://p')
+  [ -n "$master" ] && [ "$(followers -h "$master")" -eq 1 ]
+}
+
 # Starts a failover to the first replica that has all keys and accepts it. Redis itself would also promote one that is still
 # waiting for its first copy, and all keys of the shard would be gone.
 hand_over() {
@@ -25,10 +36,18 @@ hand_over() {
   done
 }
 
+before=$(followers)
 seconds=0
 while [ "$seconds" -lt 20 ] && [ "$(role)" = master ] && [ -n "$(replicas)" ]; do
   # Redis aborts a failover that does not complete within five seconds: try again every six.
   [ $((seconds % 6)) -gt 0 ] || hand_over
+  seconds=$((seconds + 1))
+  sleep 1
+done
+
+# A master without a replica refuses writes, and the other replicas can be late: one that hears of the failover from this node
+# first stays with it until its next readiness probe.
+while [ "$seconds" -lt 40 ] && [ "$before" -ge 2 ] && is_needed; do
   seconds=$((seconds + 1))
   sleep 1
 done

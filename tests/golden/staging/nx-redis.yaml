@@ -23,7 +23,7 @@ ConfigMap nx-broker/nx-redis:
       0
     spread.sh: components/redis/node/spread.sh 2b864e9ef928
     start.sh: components/redis/node/start.sh 9f238e39ac95
-    stop.sh: components/redis/node/stop.sh aec292868701
+    stop.sh: components/redis/node/stop.sh dbfb47d262c0
     take-over.sh: components/redis/admin/take-over.sh 5cf593ae55c8
     tend.awk: components/redis/node/tend.awk ac6dcce0b818
     tend.sh: components/redis/node/tend.sh e272e0a460a3
@@ -286,7 +286,7 @@ StatefulSet nx-broker/nx-redis:
     template:
       metadata:
         annotations:
-          checksum/files: 65687b3e40482188d44a22251de908f61a08fedf096f06dd37492b03c427099e
+          checksum/files: e6ae9bbb4bc390183361da131b2a3643cbfa3f6a99ad6e24a9dfe555bdb18741
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: redis

@@ -115,6 +115,21 @@ describe("a master with two replicas", () => {
     await inSync(4);
     expect(await nodes.keys(4)).toBe(count);
   });
+
+  test("a master that has handed over stays until the other replica follows the new one", async () => {
+    const [master, replicas] = (await seen(0))?.hasSlots ? [0, [3, 4]] : [3, [0, 4]];
+    for (const n of replicas) await inSync(n);
+    const setPassword = async (password: string) =>
+      Promise.all(replicas.map(async (n) => nodes.cli(n, "config", "set", "masterauth", password)));
+    const ofBoth = async (section: string) =>
+      (await Promise.all(replicas.map(async (n) => nodes.cli(n, "info", section)))).join("\n");
+    // Whichever takes over, the other one is refused by it, once a second.
+    await setPassword("wrong");
+    const atTheEnd = succeed(master, "stop.sh").then(async () => ofBoth("replication"));
+    await eventually(async () => /acl_access_denied_auth:([4-9]|\d\d)/.test(await ofBoth("stats")), often);
+    await setPassword("secret");
+    expect((await atTheEnd).match(/state=online/g)).toHaveLength(2);
+  });
 });
 
 describe("three masters, one of them with a replica", () => {

@@ -192,6 +192,13 @@ export const suites: readonly Suite[] = [
     covers: ["components/monitoring", "tools/local/monitoring"],
   },
   {
+    name: "production-freshness",
+    stack: "local-production",
+    startsEmpty: true,
+    files: production("last-release", "stalled-flow"),
+    covers: ["components/debezium", "components/search", "components/monitoring", "docs/upgrade.md"],
+  },
+  {
     name: "production-clients",
     stack: "local-production",
     files: production("client-rights"),
@@ -220,13 +227,20 @@ export const suites: readonly Suite[] = [
     name: "production-zones",
     stack: "local-production",
     nodes: 3,
-    files: production("drains-zonal-volumes", "cut-off-node"),
+    files: production("drains-zonal-volumes"),
     covers: [
       "components/placement",
       "components/operators",
       "components/postgresql/cloudnative-pg",
       "components/debezium",
     ],
+  },
+  {
+    name: "production-isolation",
+    stack: "local-production",
+    nodes: 3,
+    files: production("paused-api-server", "cut-off-node"),
+    covers: ["components/postgresql/cloudnative-pg", "components/debezium"],
   },
   {
     name: "production-migrate",

@@ -1,8 +1,7 @@
 # shellcheck shell=sh
 # Health of the capture is progress: the connector's committed source offset. It moves only when a change went from its
-# table through the slot to Kafka, and Kafka acknowledged it. Debezium writes a heartbeat to the database every ten
-# seconds, so it moves in an idle database too. Sourced by the scripts
-# of the probe and by check.sh.
+# table through the slot to Kafka, and Kafka acknowledged it. Debezium writes a heartbeat to the database every few
+# seconds, so it moves in an idle database too. Sourced by the scripts of the probe and by check.sh.
 #
 # WORKER     URL of the worker in this pod
 # POD_IP     address under which the other workers know it
@@ -18,7 +17,7 @@ progress=$STATE/progress
 restarts=$STATE/restarts
 # Errors since the last progress. Debezium restarts itself after some, and the task's state stays RUNNING.
 problems=$LOGS/problems.log
-# Seconds without progress after which nothing gets through: six heartbeats.
+# Seconds without progress after which nothing gets through.
 patience=60
 
 get() {
@@ -111,8 +110,14 @@ disturbance() {
   case $status in
     '') echo "the worker does not answer" ;;
     *'"error_code":404'*)
-      echo "the connector is not registered. Register it:" \
-        "kubectl delete job --namespace nx-search $CONNECTOR-init && pulumi up --refresh"
+      # A worker that is starting answers 404 too, in other words.
+      case $(get "/connectors/$CONNECTOR/config") in
+        *"Connector $CONNECTOR not found"*)
+          echo "the connector is not registered. Register it:" \
+            "kubectl delete job --namespace nx-search $CONNECTOR-init && pulumi up --refresh"
+          ;;
+        *) echo "the worker is starting, and does not know the connector's state yet" ;;
+      esac
       ;;
     *'"state":"FAILED"'*) printf 'the connector failed: %s\n' "$(exception "$status")" ;;
     *'"connector":{"state":"PAUSED"'* | *'"connector":{"state":"STOPPED"'*)

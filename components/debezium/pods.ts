@@ -110,7 +110,7 @@ export const connectorConfig = (
     // The slot is older than the snapshot. With read committed, each table is at least as new as the position where
     // streaming starts: a change may be captured twice, but none is missed.
     "snapshot.isolation.mode": "read_committed",
-    "heartbeat.interval.ms": "10000",
+    "heartbeat.interval.ms": "5000",
     "heartbeat.action.query": capture.heartbeat,
     "signal.data.collection": capture.signals,
     "tombstones.on.delete": "true",

@@ -24,8 +24,9 @@ log() {
 
 while :; do
   registered=$(ask GET "/connectors/$CONNECTOR/config")
-  case $(printf '%s\n' "$registered" | tail -n 1) in
-    200 | 404) break ;;
+  # Not any 404: the Service also has workers that are starting, and the connector would keep an offset of another log.
+  case $registered in
+    *200 | *"Connector $CONNECTOR not found"*) break ;;
     *) sleep 2 ;;
   esac
 done
@@ -47,7 +48,7 @@ while :; do
   case $(printf '%s\n' "$answer" | tail -n 1) in
     200 | 201) break ;;
     # The worker is starting, or is unreachable for a moment.
-    409 | 500 | 503 | 000) sleep 2 ;;
+    404 | 409 | 500 | 503 | 000) sleep 2 ;;
     *)
       echo "ERROR: the worker refuses the configuration of $CONNECTOR: $answer" >&2
       exit 1

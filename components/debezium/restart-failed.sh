@@ -14,5 +14,5 @@ pause=$((count < 3 ? 10 << count : 60))
 echo "$((count + 1)) $((now + pause))" >"$restarts"
 # To the container's log, too.
 report "$(disturbance)" >>"$CONTAINER_LOG" || true
-curl --silent --max-time 5 --output /dev/null --request POST \
-  "$WORKER/connectors/$CONNECTOR/restart?includeTasks=true&onlyFailed=true" || true
+curl --silent --show-error --fail --max-time 5 --output /dev/null --request POST \
+  "$WORKER/connectors/$CONNECTOR/restart?includeTasks=true&onlyFailed=true" 2>>"$CONTAINER_LOG" || true

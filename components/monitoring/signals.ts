@@ -25,9 +25,6 @@ export const ours = 'namespace=~"nx-(persistent|broker|search)"';
 const orGone = (signal: string, series: string) =>
   `(${signal} or 0 * group by (${layer}) (last_over_time(${series}[1d])))`;
 
-/** The slot of change data capture. */
-const captured = 'slot_name="nx_debezium"';
-
 interface PostgresqlSignals {
   /** 1 if there is a primary that answers; none where no server has metrics. */
   readonly answers: string;
@@ -37,8 +34,8 @@ interface PostgresqlSignals {
   readonly replicas: string;
   /** Bytes of WAL that the primary keeps, by slot. */
   readonly keptWal: string;
-  /** 1 if change data capture reads its slot, 0 if it does not, or has none. */
-  readonly capture: string;
+  /** Seconds that change events are behind the primary; infinite if it cannot tell. */
+  readonly captureAge: string;
   /** Used share of `max_connections`. */
   readonly connections: string;
   /** Seconds that the first client in the pooler's queue has waited. */
@@ -54,7 +51,7 @@ const onStatefulSets: PostgresqlSignals = {
   // A replica that is still being copied has a connection too, in state `backup`.
   replicas: `count by (${layer}) (pg_stat_replication_pg_wal_lsn_diff{${persistent}, application_name=~"nx-postgresql-.+", state!="backup"})`,
   keptWal: `max by (${layer}, slot_name) (pg_replication_slots_pg_wal_lsn_diff{${persistent}})`,
-  capture: `(max by (${layer}) (pg_replication_slots_active{${persistent}, ${captured}}) or 0 * ${exporterUp})`,
+  captureAge: `(max by (${layer}) (bana_capture_age_seconds{${persistent}}) or Inf + ${exporterUp})`,
   connections:
     `sum by (${layer}) (pg_stat_activity_count{${persistent}}) ` +
     `/ max by (${layer}) (pg_settings_max_connections{${persistent}})`,
@@ -74,7 +71,7 @@ function onCloudNativePg(servers: string): PostgresqlSignals {
     // As the replicas see it: the primary also counts one that is still being copied.
     replicas: `count by (${layer}) (cnpg_pg_replication_is_wal_receiver_up{${servers}} == 1)`,
     keptWal: `max by (${layer}, slot_name) ${ofPrimary(`cnpg_pg_replication_slots_pg_wal_lsn_diff{${servers}}`)}`,
-    capture: `(max by (${layer}) ${ofPrimary(`cnpg_pg_replication_slots_active{${servers}, ${captured}}`)} or 0 * ${answers})`,
+    captureAge: `(max by (${layer}) ${ofPrimary(`cnpg_bana_capture_age_seconds{${servers}}`)} or Inf + ${answers})`,
     connections:
       `max by (${layer}) (sum by (${layer}, instance) (cnpg_backends_total{${servers}}) ` +
       `/ on (${layer}, instance) cnpg_pg_settings_setting{${servers}, name="max_connections"})`,
@@ -177,11 +174,20 @@ export const typesense = {
 const ofCollections = (metric: string) => `min by (${layer}, collection) (bana_search_${metric}{${ofSearch}})`;
 
 export const search = {
-  behind: ofCollections("behind_seconds"),
   heartbeatAge: ofCollections("heartbeat_age_seconds"),
+  /** The same for these collections, counting on for an hour while no worker has metrics. */
+  lastHeartbeatAge: (names: readonly string[]) =>
+    `time() - max by (${layer}, collection) (max_over_time((time() - ` +
+    `bana_search_heartbeat_age_seconds{${ofSearch}, collection=~"${names.join("|")}"})[1h:30s]))`,
   problems: ofCollections("problems"),
   missed: ofCollections("missed_documents"),
 };
+
+/** Ready pods of the Deployments whose names match; 0 for one that was deleted within a day. */
+export function readyReplicas(namespace: string, names: string): string {
+  const series = `kube_deployment_status_replicas_available{namespace="${namespace}", deployment=~"${names}"}`;
+  return `max by (${layer}, namespace, deployment) (${series} or 0 * last_over_time(${series}[1d]))`;
+}
 
 const available = `kubelet_volume_stats_available_bytes{${ours}}`;
 

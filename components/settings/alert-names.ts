@@ -22,6 +22,7 @@ export const alertNames = [
   "BanaVolumeFull",
   "BanaServerNotReady",
   "BanaSinglePointOfFailure",
+  "BanaOperatorDown",
   "BanaJobFailed",
   "BanaCertificateExpires",
   "BanaMetricsMissing",

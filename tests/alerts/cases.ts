@@ -1,6 +1,7 @@
 import type { Case } from "./case.ts";
 import { commonCases } from "./cases/common.ts";
 import { kafkaCases } from "./cases/kafka.ts";
+import { operatorCases } from "./cases/operators.ts";
 import { placementCases } from "./cases/placement.ts";
 import { postgresqlCases } from "./cases/postgresql.ts";
 import { redisCases } from "./cases/redis.ts";
@@ -11,6 +12,7 @@ export const cases: readonly Case[] = [
   ...redisCases,
   ...kafkaCases,
   ...searchCases,
+  ...operatorCases,
   ...placementCases,
   ...commonCases,
 ];

@@ -135,7 +135,7 @@ export const panels = {
   overview: {
     health: [
       { title: "PostgreSQL has a primary", expr: either("up"), unit: yesOrNo, red: { below: 1 } },
-      { title: "Changes are captured", expr: either("capture"), unit: yesOrNo, red: { below: 1 } },
+      { title: "Change events behind", expr: either("captureAge"), unit: "s", red: { from: 60 } },
       { title: "Redis' slots of 16384", expr: redis.slots, red: { below: 16_384 } },
       { title: "Kafka's offline partitions", expr: kafka.offline, red: { from: 1 } },
       { title: "Typesense is healthy", expr: typesense.healthy, unit: yesOrNo, red: { below: 1 } },
@@ -156,6 +156,7 @@ export const panels = {
       { title: "Used connections", expr: either("connections"), unit: "percentunit", legend: "used" },
       { title: "Longest wait for the pooler", expr: either("wait"), unit: "s", legend: "wait" },
       { title: "Transactions a second", expr: either("transactions"), legend: "committed" },
+      { title: "Change events behind", expr: either("captureAge"), unit: "s", legend: "age" },
       { title: "WAL kept by slot", expr: either("keptWal"), unit: "bytes", legend: "{{slot_name}}" },
     ],
   },
@@ -179,7 +180,7 @@ export const panels = {
     health: [{ title: "Healthy", expr: typesense.healthy, unit: yesOrNo, red: { below: 1 } }],
     series: [
       { title: "Time of an answer", expr: typesense.seconds, unit: "s", legend: "health check" },
-      { title: "Search behind the database", expr: search.behind, unit: "s", legend: "{{collection}}" },
+      { title: "Search behind the database", expr: search.heartbeatAge, unit: "s", legend: "{{collection}}" },
       { title: "Search problems", expr: search.problems, legend: "{{collection}}" },
       { title: "Search documents that events have missed", expr: search.missed, legend: "{{collection}}" },
     ],

@@ -53,6 +53,7 @@ create table if not exists debezium.signal (
 );
 grant select, insert, update on debezium.heartbeat, debezium.signal to :"cdc_user";
 \ir declaration.sql
+\ir freshness.sql
 \ir heartbeat.sql
 \ir lost-worker.sql
 \ir problems.sql

@@ -45,6 +45,7 @@ export class ChangeDataCapture extends pulumi.ComponentResource {
       "init.sh",
       "cdc.sql",
       "declaration.sql",
+      "freshness.sql",
       "heartbeat.sql",
       "lost-worker.sql",
       "partitions.sql",

@@ -1,4 +1,4 @@
--- The heartbeat: cdc_user calls it every ten seconds while it reads the slot, and the change that it makes goes the way
+-- The heartbeat: cdc_user calls it every five seconds while it reads the slot, and the change that it makes goes the way
 -- of every other. It also replaces a slot that Debezium created itself because the former one was dropped.
 
 -- Slots that were replaced, until an operator deletes the row.
@@ -70,6 +70,7 @@ begin
   else
     perform debezium.follow_snapshot();
   end if;
+  perform debezium.note_position();
   insert into debezium.heartbeat (id) values (1) on conflict (id) do update set at = now();
 end $$;
 revoke all on function debezium.create_slot, debezium.follow_snapshot, debezium.beat from public;

@@ -27,6 +27,7 @@ export const databaseCheck = (superuser: string, database: string): string[] => 
   ...psql,
   ...[`--username=${superuser}`, `--dbname=${database}`],
   ...["--set=VERBOSITY=terse", "--set=ON_ERROR_STOP=1", `--command=${unprepared}`],
+  "--command=call debezium.await_new_reader()",
   ...["--command=select * from debezium.problems()", "--command=call debezium.fail_on_problems()"],
 ];
 

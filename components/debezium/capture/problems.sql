@@ -7,10 +7,6 @@ declare
   declared debezium.declaration;
   repair constant text := 'kubectl delete job --namespace nx-persistent nx-postgresql-cdc-init'
     ' && pulumi up --refresh';
-  -- Debezium writes a heartbeat every ten seconds.
-  patience constant interval := '60 seconds';
-  heartbeat timestamptz;
-  reading boolean;
   slot pg_replication_slots;
   kept bigint;
   schemas name[];
@@ -83,22 +79,13 @@ begin
   end if;
   select setting::bigint * 1024 * 1024 into kept from pg_settings where name = 'max_slot_wal_keep_size' and setting <> '-1';
   if slot.safe_wal_size < kept / 2 then
-    return next format('the replication slot %s is %s behind, and is lost in another %s', declared.slot,
-      pg_size_pretty(pg_current_wal_lsn() - slot.confirmed_flush_lsn), pg_size_pretty(slot.safe_wal_size));
+    return next format('the replication slot %s retains %s of WAL, and is lost in another %s. Pause bulk writes, and see'
+      ' docs/change-data-capture.md, "Large migrations"', declared.slot,
+      pg_size_pretty(pg_current_wal_lsn() - slot.restart_lsn), pg_size_pretty(greatest(slot.safe_wal_size, 0)));
   end if;
-
-  -- The heartbeat. A snapshot reads tables in a transaction, writes no heartbeat and does not read the slot.
-  reading := exists (
-    select from pg_stat_activity
-     where usename = declared.role and backend_type = 'client backend' and xact_start is not null
-  );
-  select at into heartbeat from debezium.heartbeat;
-  if coalesce(heartbeat, slot.inactive_since) < now() - patience and not reading then
-    return next format('Debezium wrote no heartbeat %s, and its slot is %s, %s behind. See why: kubectl logs --namespace nx-search'
-      ' deployment/nx-debezium --tail=100',
-      coalesce('for ' || extract(epoch from now() - heartbeat)::int || ' s', 'yet'),
-      case when slot.active then 'in use' else 'not in use' end,
-      coalesce(pg_size_pretty(pg_current_wal_lsn() - slot.confirmed_flush_lsn), 'an unknown size'));
+  if debezium.is_late() then
+    return next format('change events are %s s behind: %s',
+      extract(epoch from now() - debezium.captured_until())::int, debezium.cause_of_delay());
   end if;
 
   -- Debezium's list of types breaks at it, when it connects the next time.

@@ -9,13 +9,14 @@ create schema if not exists debezium;
 create or replace function debezium.drop_stale_slot() returns event_trigger
   language plpgsql security definer set search_path = pg_catalog, pg_temp set debezium.slot = :'slot' as $$
 begin
-  if pg_is_in_recovery() then
+  -- One login at a time: a second one could acquire the new copy, which PostgreSQL does not release after an error that is caught.
+  if pg_is_in_recovery() and pg_try_advisory_xact_lock(hashtext('debezium.drop_stale_slot')) then
     perform pg_drop_replication_slot(slot_name) from pg_replication_slots
       where slot_name = current_setting('debezium.slot') and not synced and not active
         and exists (select from pg_stat_wal_receiver where status = 'streaming');
   end if;
 exception when others then
-  -- Another login has dropped it. Whatever it is, it must keep nobody from logging in.
+  -- No error may prevent a login.
   raise log 'the stale replication slot was not dropped: %', sqlerrm;
 end $$;
 revoke all on function debezium.drop_stale_slot from public;

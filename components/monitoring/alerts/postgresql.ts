@@ -1,6 +1,7 @@
 import type { Settings } from "../../settings/index.ts";
 import { bytes } from "../../settings/quantity.ts";
 import { usesBarmanCloud, usesCloudNativePg } from "../../operators/installed.ts";
+import { database } from "../../postgresql/names.ts";
 import { layer, postgresqlInUse } from "../signals.ts";
 import type { Alert } from "./alert.ts";
 
@@ -16,7 +17,7 @@ const replicasOf = ({ postgresql }: Settings): number =>
 /** Alerts of PostgreSQL, its pooler, and change data capture. */
 export function postgresqlAlerts(settings: Settings): readonly Alert[] {
   const { postgresql, monitoring } = settings;
-  const { up, answers, replicas, keptWal, capture, connections, wait } = postgresqlInUse(postgresql);
+  const { up, answers, replicas, keptWal, captureAge, connections, wait } = postgresqlInUse(postgresql);
   // Where the primary is down, it alone is the news.
   const whileUp = `and on (${layer}) ${answers} == 1`;
   const limit = bytes(postgresql.maxSlotWalKeepSize) ?? 0;
@@ -78,11 +79,11 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
     },
     {
       name: "BanaCaptureStopped",
-      summary: "Debezium is not reading its slot: database changes reach neither Kafka nor search",
-      expr: `${capture} == 0 ${whileUp}`,
-      for: "5m",
+      summary: "Change events are over a minute behind: recent commits have reached neither Kafka nor search",
+      expr: `${captureAge} > 60 ${whileUp}`,
+      for: "3m",
       severity: "critical",
-      command: "kubectl --namespace nx-search exec deployment/nx-debezium -- sh /etc/debezium/check.sh",
+      command: `${query("select * from debezium.problems()")} --dbname=${database}`,
       section: "Change data capture is silent",
     },
     ...(usesCloudNativePg(settings) && usesBarmanCloud(settings) ? archiveAlerts(settings) : []),

@@ -2,6 +2,7 @@ import type { Settings } from "../../settings/index.ts";
 import type { Alert } from "./alert.ts";
 import { commonAlerts } from "./common.ts";
 import { kafkaAlerts } from "./kafka.ts";
+import { operatorAlerts } from "./operators.ts";
 import { placementAlerts } from "./placement.ts";
 import { postgresqlAlerts } from "./postgresql.ts";
 import { redisAlerts } from "./redis.ts";
@@ -14,6 +15,7 @@ export const alertsOf = (settings: Settings): readonly Alert[] => [
   ...kafkaAlerts(settings),
   ...searchAlerts(settings),
   ...placementAlerts(settings),
+  ...operatorAlerts(settings),
   ...commonAlerts(settings),
 ];
 

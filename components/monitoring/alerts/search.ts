@@ -7,13 +7,12 @@ const command =
   "kubectl --namespace nx-search exec deployment/nx-search-worker --container worker -- node /program/start.mjs status";
 const section = "Search is behind";
 
-const alerts: readonly Alert[] = [
+const alerts = (collections: readonly string[]): readonly Alert[] => [
   {
     name: "BanaSearchBehind",
     summary: "Searches in {{ $labels.collection }} may lack the changes of the last {{ $value | humanizeDuration }}",
-    // Without a heartbeat, nobody knows what is missing.
-    expr: `${signals.behind} > 60 or ${signals.heartbeatAge} > 60`,
-    for: "5m",
+    expr: `(${signals.heartbeatAge} or ${signals.lastHeartbeatAge(collections)}) > 60`,
+    for: "3m",
     severity: "warning",
     command,
     section,
@@ -29,4 +28,5 @@ const alerts: readonly Alert[] = [
   },
 ];
 
-export const searchAlerts = (settings: Settings): readonly Alert[] => (usesSearch(settings) ? alerts : []);
+export const searchAlerts = (settings: Settings): readonly Alert[] =>
+  usesSearch(settings) ? alerts(Object.keys(settings.search.collections)) : [];

@@ -108,6 +108,7 @@ export interface ClusterSpec {
     readonly renewDeadlineSeconds: number;
     readonly retryPeriodSeconds: number;
   };
+  readonly monitoring: { readonly customQueriesSecret: readonly { readonly name: string; readonly key: string }[] };
   readonly probes: {
     readonly liveness: Probe & { readonly isolationCheck: IsolationCheck };
     readonly readiness: Probe;

@@ -42,6 +42,9 @@ export const clusterCheck = (settings: PostgresqlSettings) => [
   String(settings.backup.maxWalAge),
 ];
 
+/** Where the custom metrics are. In a Secret, because the operator would add its own entry to a list of ConfigMaps. */
+export const metricQueries = { name: "nx-postgresql-metrics", key: "metrics.yaml" } as const;
+
 /** Encoding and collation as in the other stacks: the order of text must not change with a move. */
 const newDatabase = (secret: string): Bootstrap => ({
   initdb: {
@@ -89,20 +92,21 @@ const shutdown = {
 /**
  * A primary that disappears without releasing its lease is replaced when the lease expires. The operator's default is 15 s,
  * half of the specification's limit for a failover. A primary that cannot renew its lease in time goes on as long as no
- * other server holds it, so a slow API server does no harm.
+ * other server holds it.
  */
-export const primaryLease = { leaseDurationSeconds: 6, renewDeadlineSeconds: 4, retryPeriodSeconds: 1 };
+const primaryLease = { leaseDurationSeconds: 6, renewDeadlineSeconds: 4, retryPeriodSeconds: 1 };
 
-/** Fails on a primary that reaches neither the API server nor all of its replicas, and the kubelet stops it. */
-const liveness = {
+/**
+ * Fails on a primary that reaches neither the API server nor all of its replicas, and the kubelet stops it. One dead replica and a
+ * slow API server are enough for that. Synchronous replicas already keep a primary that is cut off from acknowledging commits, so
+ * it gets 90 seconds; without them, only this probe does.
+ */
+const liveness = ({ synchronousReplicas }: PostgresqlSettings) => ({
   periodSeconds: 3,
   timeoutSeconds: 10,
-  failureThreshold: 4,
+  failureThreshold: synchronousReplicas > 0 ? 30 : 4,
   isolationCheck: { enabled: true, connectionTimeout: 2000, requestTimeout: 2000 },
-} as const;
-
-/** Seconds until a primary that is cut off shuts down: the probes, the last one's timeouts, and the smart shutdown. */
-export const isolatedSeconds = liveness.periodSeconds * liveness.failureThreshold + 3 + shutdown.smartShutdownTimeout;
+});
 
 /** The annotation that makes started.sh the servers' startup probe: a `Cluster` has no field for a probe's command. */
 export function startupProbePatch(cluster: string): Readonly<Record<string, string>> {
@@ -190,9 +194,10 @@ export function clusterSpec(args: ClusterArgs): ClusterSpec {
     ...shutdown,
     primaryLease,
     probes: {
-      liveness,
+      liveness: liveness(settings),
       readiness: { periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 3 },
     },
+    monitoring: { customQueriesSecret: [metricQueries] },
     logLevel: "info",
   };
 }

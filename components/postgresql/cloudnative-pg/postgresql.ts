@@ -8,7 +8,7 @@ import { serviceHost } from "../../contract/names.ts";
 import type { PostgresqlStore, SharedVariables } from "../../contract/stores.ts";
 import { checksum, readFiles } from "../../kubernetes/config-files.ts";
 import { initJob } from "../../kubernetes/init-job.ts";
-import { configMap, disruptionBudget, metadataOf } from "../../kubernetes/objects.ts";
+import { configMap, disruptionBudget, metadataOf, opaqueSecret } from "../../kubernetes/objects.ts";
 import { service } from "../../kubernetes/service.ts";
 import { keepsSize } from "../../kubernetes/volume-sizes.ts";
 import { RoleSecret } from "../../passwords/role-secret.ts";
@@ -17,7 +17,7 @@ import { timezone } from "../parameters.ts";
 import type { ClusterSpec, DatabaseSpec, PoolerSpec } from "./api.ts";
 import { primaryUpdateMethod, virtualHostedFile } from "./backup-store.ts";
 import { Backups, type BackupsArgs } from "./backups.ts";
-import { clusterSpec, startupProbePatch } from "./cluster.ts";
+import { clusterSpec, metricQueries, startupProbePatch } from "./cluster.ts";
 import { hibernation, plannedClusters, type PlannedCluster } from "./clusters.ts";
 import { connectionsOf } from "./connections.ts";
 import { databaseSpec } from "./database.ts";
@@ -110,6 +110,8 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       virtualHostedFile,
     ]);
     const scripts = configMap(scriptsName, { namespace }, checks, own);
+    const queries = readFiles(shared, [metricQueries.key]);
+    const metrics = opaqueSecret(metricQueries.name, { namespace }, queries, own);
     const backups =
       args.backups &&
       new Backups(
@@ -127,7 +129,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
         own,
       );
     this.objectStoreChecked = backups?.checked ?? [];
-    const first = [...args.operatorReady, scripts, this.superuser, this.app, ...(backups?.ready ?? [])];
+    const first = [...args.operatorReady, scripts, metrics, this.superuser, this.app, ...(backups?.ready ?? [])];
     const make = (plan: PlannedCluster, dependsOn: readonly pulumi.Resource[]) => {
       const { cluster, ready } = this.#cluster(plan, args, secrets, dependsOn, backups);
       if (settings.backup.enabled) backups?.schedule(plan, { dependsOn: [ready] });

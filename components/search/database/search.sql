@@ -18,6 +18,7 @@ select format('create role %I', :'reader') where not exists (select from pg_role
 alter role :"reader" login connection limit :connections valid until 'infinity' password :'password';
 grant connect on database :"DBNAME" to :"reader";
 grant usage on schema debezium to :"reader";
+grant execute on function debezium.captured_until to :"reader";
 
 -- What the active worker says of each collection, and what a person asks of it. Unlogged: it is written every few seconds.
 create unlogged table if not exists debezium.search_report (

@@ -35,7 +35,7 @@ export interface Fetched extends Wanted {
   /** Kafka's name for it, such as `OFFSET_OUT_OF_RANGE`. */
   readonly error: string | undefined;
   /** They may begin before the wanted offset. */
-  readonly records: readonly { readonly offset: number; readonly at: number; readonly value: Buffer | null }[];
+  readonly records: readonly { readonly offset: number; readonly value: Buffer | null }[];
   /** The offset after these records, and that after the partition's last one. */
   readonly next: number;
   readonly end: number;
@@ -70,10 +70,9 @@ function fetched(wanted: Wanted, answer: fetchV13.FetchResponsePartition): Fetch
   const batches = answer.records ?? [];
   const records = batches
     .filter(({ attributes }) => !(attributes & controlBatch))
-    .flatMap(({ records, firstOffset, firstTimestamp }) =>
-      records.map(({ offsetDelta, timestampDelta, value }) => ({
+    .flatMap(({ records, firstOffset }) =>
+      records.map(({ offsetDelta, value }) => ({
         offset: Number(firstOffset) + offsetDelta,
-        at: Number(firstTimestamp + timestampDelta),
         value,
       })),
     );

@@ -10,10 +10,9 @@ type Print = (line: string) => void;
 const patience = 60;
 
 function printStatus(posted: Posted, print: Print): boolean {
-  const { line, problems, note, isWell } = statusOf(posted, Date.now());
+  const { line, problems, delay, note, isWell } = statusOf(posted, Date.now());
   print(`${(isWell ? "ready" : "failing").padEnd(10)} ${line}`);
-  for (const problem of problems) print(`  ${problem}`);
-  if (note) print(`  ${note}`);
+  for (const detail of [...problems, delay, note]) if (detail) print(`  ${detail}`);
   return isWell;
 }
 

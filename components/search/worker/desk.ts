@@ -65,9 +65,11 @@ export class Desk {
   /** The reports of all declared collections. */
   async read(): Promise<Posted[]> {
     const { rows } = await this.#client.query<Posted>(
-      `select collection, report, (extract(epoch from reported) * 1000)::float8 as "reportedAt", failure
+      `select collection, report, (extract(epoch from reported) * 1000)::float8 as "reportedAt", failure,
+              (select extract(epoch from debezium.captured_until()) * 1000)::float8 as "capturedUntil",
+              (extract(epoch from now()) * 1000 - $2)::float8 as "clockSkew"
          from unnest($1::text[]) collection left join debezium.search_report using (collection) order by collection`,
-      [this.#names],
+      [this.#names, Date.now()],
     );
     return rows;
   }

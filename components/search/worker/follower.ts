@@ -181,6 +181,8 @@ export class Follower {
     if (since < Infinity) [copy.lag, this.#changedAt] = [Math.max(0, now - since), now];
     else if (now - this.#changedAt > lagLasts) copy.lag = 0;
     copy.followedAt = Math.max(copy.followedAt, batch?.heardAt ?? now);
-    copy.heartbeatAt = batch?.heartbeatAt ?? copy.heartbeatAt;
+    if (batch?.heartbeatAt === undefined) return;
+    // A change has not arrived while documents are still looked up for it, unless Debezium has only repeated its event.
+    copy.heartbeatAt = Math.max(copy.heartbeatAt ?? 0, Math.min(batch.heartbeatAt, oldest(copy.lookups)));
   }
 }

@@ -4,12 +4,12 @@
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { heartbeatTopic } from "../../contract/topics.ts";
-import type { Brokers, Fetched, Metadata, Partition, Wanted } from "./brokers.ts";
+import type { Brokers, Metadata, Partition, Wanted } from "./brokers.ts";
 import type { ColumnName } from "./catalog/description.ts";
 import { explain } from "./errors.ts";
 import { changeOf } from "./events.ts";
 import type { Change, Log, Positions } from "./parts.ts";
-import { keyOf, TopicReader, type Watched } from "./reader.ts";
+import { keyOf, TopicReader, type Answer, type Watched } from "./reader.ts";
 
 /** Milliseconds. `least` lets events gather between two fetches. */
 const pauses = { metadata: 1000, fetch: 500, least: 20, failed: 500, repeatedError: 60_000 };
@@ -20,7 +20,7 @@ function partitionsOf(watched: Watched, metadata: Metadata): Partition[] | Error
 }
 
 /** Readers that watch the same columns share the parsed events. */
-function deliver(fetched: Fetched, readers: readonly TopicReader[]): void {
+function deliver(fetched: Answer, readers: readonly TopicReader[]): void {
   const parsed = new Map<string, readonly (Change | undefined)[]>();
   const changesOf = (watched: readonly ColumnName[]) => {
     const [key, table] = [JSON.stringify(watched), watched[0]?.table ?? ""];
@@ -39,6 +39,8 @@ interface Demand {
 }
 
 export class Topics {
+  /** Kafka has the events of all commits until this time, as PostgreSQL has last said. */
+  capturedUntil = 0;
   readonly #brokers: Brokers;
   readonly #prefix: string;
   readonly #tell: (line: string) => void;
@@ -77,6 +79,7 @@ export class Topics {
   #watched(columns: readonly ColumnName[]): Watched {
     const ofTable = (name: string) =>
       [`${this.#prefix}.${name}`, columns.filter(({ table }) => table === name)] as const;
+    // The heartbeats' topic always exists, so it shows that Kafka has lost its data also while no table changes.
     return new Map([[heartbeatTopic(this.#prefix), []], ...columns.map(({ table }) => ofTable(table))]);
   }
 
@@ -101,6 +104,7 @@ export class Topics {
   }
 
   async #assign(readers: readonly TopicReader[]): Promise<void> {
+    const { capturedUntil } = this;
     const metadata = await this.#brokers.metadata([...new Set(readers.flatMap(({ watched }) => [...watched.keys()]))]);
     const leaders = new Set<number>();
     for (const reader of readers) {
@@ -109,7 +113,7 @@ export class Topics {
         this.#complain(partitions);
         continue;
       }
-      reader.assign(partitions);
+      reader.assign(partitions, capturedUntil);
       for (const { leader } of partitions) leaders.add(leader);
     }
     for (const leader of leaders) if (!this.#polled.has(leader)) void this.#poll(leader);
@@ -143,9 +147,10 @@ export class Topics {
       offset: [...offsets][round % offsets.size] ?? 0,
     }));
     const areTogether = all.every(({ offsets }) => offsets.size === 1);
+    const { capturedUntil } = this;
     const answers = await this.#brokers.fetch(broker, wanted, areTogether ? pauses.fetch : 1);
     for (const fetched of answers) {
-      deliver(fetched, demands.get(keyOf(fetched))?.readers ?? []);
+      deliver({ ...fetched, capturedUntil }, demands.get(keyOf(fetched))?.readers ?? []);
       if (fetched.error === undefined || fetched.error === "OFFSET_OUT_OF_RANGE") continue;
       this.#retryAt.set(keyOf(fetched), Date.now() + pauses.failed);
       this.#complain(`${fetched.topic}: ${fetched.error}`);

@@ -71,7 +71,7 @@ export interface Batch {
   readonly isLost: boolean;
   /** When every broker had last answered. */
   readonly heardAt: number;
-  /** Time of Debezium's last heartbeat among them. */
+  /** The events of all commits until this heartbeat are in this batch, or in earlier ones. By PostgreSQL's clock. */
   readonly heartbeatAt: number | undefined;
 }
 

@@ -9,18 +9,45 @@ const maxChanges = 2000;
 /** By topic, the watched columns of its table; none for the heartbeat. */
 export type Watched = ReadonlyMap<string, readonly ColumnName[]>;
 
+export interface Answer extends Fetched {
+  /** As it was known before the request: the events of all commits until then lie before `end`. */
+  readonly capturedUntil: number;
+}
+
+/** How far a partition has been read. */
+interface Progress {
+  /** When Kafka last answered. */
+  readonly at: number;
+  readonly isAtEnd: boolean;
+  /** The events of all commits until then have arrived. */
+  readonly heartbeatAt: number;
+  /** Later heartbeats, each with the offset at which it is reached: a busy partition may never be read to its end. */
+  readonly ahead: readonly Pick<Answer, "capturedUntil" | "end">[];
+}
+
+function advanced(former: Progress | undefined, { capturedUntil, next, end }: Answer): Progress {
+  const { heartbeatAt = 0, ahead = [] } = former ?? {};
+  const known = ahead.at(-1)?.capturedUntil === capturedUntil ? ahead : [...ahead, { capturedUntil, end }];
+  return {
+    at: Date.now(),
+    isAtEnd: next >= end,
+    heartbeatAt: known.findLast((each) => next >= each.end)?.capturedUntil ?? heartbeatAt,
+    ahead: known.filter((each) => next < each.end),
+  };
+}
+
 export const keyOf = ({ topicId, index }: Partition): string => `${topicId} ${index}`;
 
 export class TopicReader {
   readonly watched: Watched;
   readonly #wake: () => void;
   readonly #positions: Record<string, { readonly id: string; readonly offsets: number[] }>;
-  /** What Kafka has last said of each partition. */
-  readonly #answers = new Map<string, { readonly at: number; readonly isAtEnd: boolean }>();
+  readonly #answers = new Map<string, Progress>();
   #partitions: readonly Partition[] = [];
   #foundAt = 0;
+  /** Commits until then have no events in other partitions than these. */
+  #foundUntil = 0;
   #changes: Change[] = [];
-  #heartbeatAt: number | undefined;
   #isLost = false;
 
   /** @param wake called when there is something to take */
@@ -38,12 +65,12 @@ export class TopicReader {
       isAtEnd: this.#foundAt > 0 && answers.every((answer) => answer?.isAtEnd),
       isLost: this.#isLost,
       heardAt: Math.min(this.#foundAt, ...answers.map((answer) => answer?.at ?? 0)),
-      heartbeatAt: this.#heartbeatAt,
+      heartbeatAt: Math.min(this.#foundUntil, ...answers.map((answer) => answer?.heartbeatAt ?? 0)) || undefined,
     };
   }
 
   /** Takes note of the partitions that its topics have now. */
-  assign(partitions: readonly Partition[]): void {
+  assign(partitions: readonly Partition[], capturedUntil: number): void {
     for (const { topic, topicId, index } of partitions) {
       const position = (this.#positions[topic] ??= { id: topicId, offsets: [] });
       // The topic was deleted, and has been created again.
@@ -52,6 +79,7 @@ export class TopicReader {
     }
     this.#partitions = partitions;
     this.#foundAt = Date.now();
+    this.#foundUntil = capturedUntil;
   }
 
   /** What it needs next of a broker. */
@@ -66,7 +94,7 @@ export class TopicReader {
    * Takes its share of an answer, which may have been fetched for a reader at another position.
    * @param changesOf the change in each record
    */
-  receive(fetched: Fetched, changesOf: (watched: readonly ColumnName[]) => readonly (Change | undefined)[]): void {
+  receive(fetched: Answer, changesOf: (watched: readonly ColumnName[]) => readonly (Change | undefined)[]): void {
     const { topic, index, records, error } = fetched;
     const offsets = this.#positions[topic]?.offsets ?? [];
     const position = offsets[index] ?? 0;
@@ -74,12 +102,11 @@ export class TopicReader {
     if (error !== undefined || position < fetched.offset || position > fetched.next) return;
     const watched = this.watched.get(topic) ?? [];
     const changes = watched.length > 0 && position < fetched.next ? changesOf(watched) : [];
-    for (const [n, { offset, at }] of records.entries()) {
+    for (const [n, { offset }] of records.entries()) {
       if (offset >= position && changes[n]) this.#changes.push(changes[n]);
-      if (watched.length === 0) this.#heartbeatAt = Math.max(this.#heartbeatAt ?? 0, at);
     }
     offsets[index] = fetched.next;
-    this.#answers.set(keyOf(fetched), { at: Date.now(), isAtEnd: fetched.next >= fetched.end });
+    this.#answers.set(keyOf(fetched), advanced(this.#answers.get(keyOf(fetched)), fetched));
     if (changes.length > 0) this.#wake();
   }
 }

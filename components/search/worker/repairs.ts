@@ -3,8 +3,8 @@ import type { Copy } from "./state.ts";
 
 /** The first ids stand for all others. */
 const maxIds = 10_000;
-/** A heartbeat may overtake the events of other topics by so many milliseconds. */
-const overtaking = 5000;
+/** PostgreSQL's clock may be ahead of the worker's by so many milliseconds. */
+const clockSkew = 5000;
 
 export class Repairs {
   count = 0;
@@ -22,8 +22,8 @@ export class Repairs {
   }
 
   /** Whether the events of all changes before the last repair have been followed. */
-  areSettled({ heartbeatAt = 0, followedAt, lag }: Copy): boolean {
-    return this.#unexplained.size === 0 || Math.min(heartbeatAt, followedAt - lag) > this.#lastAt + overtaking;
+  areSettled({ heartbeatAt = 0 }: Copy): boolean {
+    return this.#unexplained.size === 0 || heartbeatAt > this.#lastAt + clockSkew;
   }
 
   get missed(): Copy["missed"] {

@@ -79,17 +79,35 @@ export interface Posted {
   readonly reportedAt: number | null;
   /** Why the last worker has stopped. */
   readonly failure: string | null;
+  /** Kafka has the events of all commits until then. */
+  readonly capturedUntil: number | null;
+  /** PostgreSQL's clock minus that of the process that has read this. */
+  readonly clockSkew: number;
 }
 
-/** Seconds. A report is a few seconds old when all is well, and Debezium writes a heartbeat every ten. */
-const patience = { following: 5, report: 20, behind: 60, heartbeat: 60 };
+/** Seconds. When all is well, a report is a few seconds old, and the last heartbeat that came through up to fifteen. */
+const patience = { following: 5, report: 20, heartbeat: 25, behind: 60 };
 
-/** What a report means now: one that is not renewed falls behind. Ages are in seconds. */
-export function statusOf({ collection, report, reportedAt, failure }: Posted, now: number) {
-  const age = (time: number) => Math.max(0, now - time) / 1000;
+/** Where the changes are that a collection lacks. */
+function causeOfDelay(captureAge: number, kafkaAge: number): string {
+  if (captureAge > patience.heartbeat) {
+    return `the events of the last ${captureAge.toFixed(0)} s have not reached Kafka. See "Change data capture is silent" in docs/on-call.md`;
+  }
+  const cause = kafkaAge > patience.report ? "the worker does not read them" : "the worker has not written them yet";
+  return `Kafka has the events, but ${cause}. See "Search is behind" in docs/on-call.md`;
+}
+
+/** What a report means now: one that is not renewed falls behind. Ages are in seconds, by PostgreSQL's clock. */
+export function statusOf({ collection, report, reportedAt, failure, capturedUntil, clockSkew }: Posted, now: number) {
+  const age = (time: number) => Math.max(0, now + clockSkew - time) / 1000;
   const { live, activity, problems = [] } = report ?? {};
-  const behind = live && live.lag / 1000 + Math.max(0, age(live.followedAt) - patience.following);
   const heartbeat = live?.heartbeatAt === undefined ? undefined : age(live.heartbeatAt);
+  // The delay of the last changes is the finer figure, but holds only while heartbeats come through.
+  const behind =
+    live &&
+    (heartbeat !== undefined && heartbeat > patience.heartbeat
+      ? heartbeat
+      : live.lag / 1000 + Math.max(0, age(live.followedAt) - patience.following));
   const logs = "kubectl logs --namespace nx-search --selector app.kubernetes.io/name=nx-search-worker --tail=50";
   const isSilent = reportedAt === null || age(reportedAt) > patience.report;
   const all = [
@@ -102,7 +120,7 @@ export function statusOf({ collection, report, reportedAt, failure }: Posted, no
     ? `${documents(live.documents)}, ${behind?.toFixed(1)} s behind, ` +
       (heartbeat === undefined ? "no heartbeat yet" : `heartbeat ${heartbeat.toFixed(0)} s ago`)
     : "not built yet";
-  const isLate = (behind ?? 0) > patience.behind || (heartbeat ?? Infinity) > patience.heartbeat;
+  const isLate = (heartbeat ?? Infinity) > patience.behind;
   const line = `${collection}: ${figures}${activity === undefined ? "" : `; ${activity}`}`;
   const missed = live?.missed;
   const note =
@@ -112,6 +130,7 @@ export function statusOf({ collection, report, reportedAt, failure }: Posted, no
   return {
     line,
     problems: all,
+    delay: live && isLate ? causeOfDelay(age(capturedUntil ?? 0), age(live.followedAt)) : undefined,
     note,
     isWell,
     documents: live?.documents,
@@ -134,7 +153,11 @@ export function metricsOf(posted: readonly Posted[], now: number): string {
   return [
     ...gauge("documents", "Documents in the collection.", ({ documents }) => documents),
     ...gauge("behind_seconds", "Time from a commit until it can be searched.", ({ behind }) => behind),
-    ...gauge("heartbeat_age_seconds", "Age of the last heartbeat of Debezium.", ({ heartbeat }) => heartbeat),
+    ...gauge(
+      "heartbeat_age_seconds",
+      "Age of the newest commit that is known to have reached the collection.",
+      ({ heartbeat }) => heartbeat,
+    ),
     ...gauge(
       "missed_documents",
       "Repairs of the last comparison that events should have made.",

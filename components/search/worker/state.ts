@@ -31,6 +31,7 @@ export interface Copy {
   /** When it was last known how far it is behind, and that time. */
   followedAt: number;
   lag: number;
+  /** It has all commits until then, by PostgreSQL's clock. */
   heartbeatAt?: number | undefined;
 }
 

@@ -40,6 +40,8 @@ export class Worker {
       report: null,
       reportedAt: null,
       failure: null,
+      capturedUntil: null,
+      clockSkew: 0,
     }));
   }
 
@@ -93,7 +95,7 @@ export class Worker {
       runner.run({ source: new ViewSource(primary), index, log: topics.logFor(runner.wake), tell }, stop.signal),
     );
     try {
-      await Promise.race([...running, this.#visit(desk, primary, runners, stop.signal)]);
+      await Promise.race([...running, this.#visit(desk, primary, topics, runners, stop.signal)]);
     } finally {
       // Nobody waits for what is on its way: the next key makes it harmless.
       stop.abort();
@@ -106,10 +108,12 @@ export class Worker {
   async #visit(
     desk: Desk,
     primary: Primary,
+    topics: Topics,
     runners: ReadonlyMap<string, Runner>,
     stopped: AbortSignal,
   ): Promise<void> {
     for (;;) {
+      topics.capturedUntil = this.posted[0]?.capturedUntil ?? 0;
       for (const until = Date.now() + visitEvery; Date.now() < until;) {
         await pause(checkEvery, undefined, { signal: stopped });
         if (primary.longest >= checkEvery) await desk.giveWay();

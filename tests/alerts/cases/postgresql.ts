@@ -1,6 +1,7 @@
 import { always, type Case, days, persistent } from "../case.ts";
 
 const gigabyte = 2 ** 30;
+const captureAge = 'bana_capture_age_seconds{namespace="nx-persistent"}';
 const ofSlot = 'slot_name="nx_debezium"';
 const up = `pg_up${persistent('instance="exporter"')}`;
 const follows = (name: string, state = "streaming") =>
@@ -70,21 +71,21 @@ const staging: readonly Case[] = [
   {
     alert: "BanaCaptureStopped",
     stack: "staging",
-    when: "nobody reads the slot",
-    series: { [up]: always(1), [`pg_replication_slots_active${persistent(ofSlot)}`]: [1, 0] },
+    when: "nothing comes through the slot",
+    series: { [up]: always(1), [captureAge]: [10, 300] },
   },
   {
     alert: "BanaCaptureStopped",
     stack: "staging",
-    when: "there is no slot",
-    series: { [up]: always(1), [`pg_replication_slots_active${persistent(ofSlot)}`]: [1, "gone"] },
+    when: "the database is not prepared for capture",
+    series: { [up]: always(1), [captureAge]: [10, "gone"] },
   },
   {
     alert: "BanaCaptureStopped",
     stack: "staging",
     when: "PostgreSQL is down, which has an alert of its own",
     fires: false,
-    series: { [up]: [1, 0], [`pg_replication_slots_active${persistent(ofSlot)}`]: [1, "gone"] },
+    series: { [up]: [1, 0], [captureAge]: [10, "gone"] },
   },
 ];
 
@@ -169,19 +170,19 @@ const production: readonly Case[] = [
   {
     alert: "BanaCaptureStopped",
     stack: "production",
-    when: "nobody reads the primary's slot, nor the replicas' copies",
+    when: "the slot is active, but nothing comes through it",
     series: {
       ...primary,
       [recovers(second)]: always(1),
-      [of("pg_replication_slots_active", first, `, ${ofSlot}`)]: [1, 0],
-      [of("pg_replication_slots_active", second, `, ${ofSlot}`)]: always(0),
+      [of("pg_replication_slots_active", first, `, ${ofSlot}`)]: always(1),
+      [of("bana_capture_age_seconds", first)]: [10, 300],
     },
   },
   {
     alert: "BanaCaptureStopped",
     stack: "production",
-    when: "the primary has no slot",
-    series: { ...primary, [of("pg_replication_slots_active", first, `, ${ofSlot}`)]: [1, "gone"] },
+    when: "the primary cannot tell",
+    series: { ...primary, [of("bana_capture_age_seconds", first)]: [10, "gone"] },
   },
 ];
 

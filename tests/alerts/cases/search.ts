@@ -7,8 +7,8 @@ export const searchCases: readonly Case[] = [
   {
     alert: "BanaSearchBehind",
     stack: "search",
-    when: "the workers fall behind",
-    series: { [of("behind_seconds")]: [0, 300], [of("heartbeat_age_seconds")]: always(5) },
+    when: "both workers hang, and have no metrics",
+    series: { [of("heartbeat_age_seconds")]: [5, "gone"] },
   },
   {
     alert: "BanaSearchBehind",
@@ -21,7 +21,14 @@ export const searchCases: readonly Case[] = [
     stack: "search",
     when: "only the worker that waits has lost the database",
     fires: false,
-    series: { [of("behind_seconds")]: always(0), [of("behind_seconds", "b")]: [0, 300] },
+    series: { [of("heartbeat_age_seconds")]: always(5), [of("heartbeat_age_seconds", "b")]: [5, 300] },
+  },
+  {
+    alert: "BanaSearchBehind",
+    stack: "search",
+    when: "a collection is no longer declared",
+    fires: false,
+    series: { [of("heartbeat_age_seconds").replace("products", "removed")]: [5, "gone"] },
   },
   { alert: "BanaSearchIncomplete", stack: "search", when: "a row is refused", series: { [of("problems")]: [0, 1] } },
 ];

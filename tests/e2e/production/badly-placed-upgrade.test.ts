@@ -1,19 +1,13 @@
 /** A layer of release 0.3.0 that has its quorums on two of three nodes is updated while clients write. */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { succeed } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import { kubectl, list } from "../support/kubernetes.ts";
 import { tryLaunch } from "../support/launcher.ts";
 import { letVolumesMove } from "../support/nodes/nodes.ts";
 import { allReady, redundant, sharingNodes, workloadPods } from "../support/nodes/placement.ts";
 import { configureWriters, Writers } from "../support/nodes/writers.ts";
-import { session } from "../support/session.ts";
-import { planned, pulumi, pulumiCommand } from "../support/stack.ts";
+import { deployRelease } from "../support/release.ts";
+import { planned, pulumi } from "../support/stack.ts";
 
-const release = "40dec98";
-const folder = mkdtempSync(join(tmpdir(), "bana-release-"));
 const up = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
 const writers = new Writers();
 const volumes = async () => (await list("persistentvolumeclaims")).map(({ metadata }) => metadata.uid).sort();
@@ -30,21 +24,15 @@ async function uncordonLate(): Promise<void> {
 }
 
 beforeAll(async () => {
-  const install = `git -C "$0" archive ${release} | tar -x && npm ci --prefer-offline --no-audit`;
-  await succeed("sh", ["-c", install, session().checkout], { cwd: folder });
   await configureWriters();
   await kubectl(["cordon", "worker-3"]);
-  const { command, args, options } = pulumiCommand(up);
-  await Promise.all([succeed(command, args, { ...options, cwd: folder }), uncordonLate()]);
+  await Promise.all([deployRelease("40dec98"), uncordonLate()]);
   await writers.start();
   await allReady();
   expect(await sharingNodes()).toContainEqual(expect.stringContaining("nx-kafka"));
   before = await volumes();
 });
-afterAll(async () => {
-  rmSync(folder, { recursive: true });
-  await writers.remove();
-});
+afterAll(() => writers.remove());
 
 test("with volumes bound to zones, the update warns and leaves no pod Pending", async () => {
   expect(await pulumi(...up)).toMatch(/may still share a node/);

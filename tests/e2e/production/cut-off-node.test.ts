@@ -1,11 +1,11 @@
 /** The node of PostgreSQL's primary keeps running, but reaches neither the other nodes nor the API server. */
-import { attempt, type Result } from "../support/command.ts";
+import type { Result } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import type { Named } from "../support/kubernetes.ts";
 import { bringBack, cutOff, nodeOf } from "../support/nodes/nodes.ts";
 import { redundant } from "../support/nodes/placement.ts";
+import { writeOnItsNode } from "../support/nodes/primary.ts";
 import { followers, stores, Writers } from "../support/nodes/writers.ts";
-import { database } from "../support/postgresql.ts";
 import { containerProcess } from "../support/processes.ts";
 import { primaryPod, sqlIn } from "../support/production/cluster.ts";
 
@@ -15,13 +15,8 @@ let pid: number;
 let node: string;
 let cutAt: number;
 
-/** A write of a client on the same side of the cut, where kubectl cannot reach. Negative ids are not the writers'. */
-function writeToFormer(): Promise<Result> {
-  const asPostgres = [`--target=${pid}`, "--mount", "--setuid=26", "--setgid=26", "--"];
-  const psql = ["/usr/lib/postgresql/17/bin/psql", "-X", "--host=/controller/run", database];
-  const insert = `--command=insert into public.acknowledged values (-${Date.now()})`;
-  return attempt("nsenter", [...asPostgres, ...psql, insert], { timeout: 5 });
-}
+/** A write of a client on the same side of the cut. Negative ids are not the writers'. */
+const writeToFormer = () => writeOnItsNode(pid, `insert into public.acknowledged values (-${Date.now()})`, 5);
 
 beforeAll(async () => {
   await writers.deploy();

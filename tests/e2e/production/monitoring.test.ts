@@ -30,7 +30,7 @@ test("Prometheus reads every target through the network policies", async () => {
 test("every metric that an alert or a dashboard names has series", async () => {
   const expressions = alertsOf(await settings()).map(({ expr }) => expr);
   // Of the other implementation of PostgreSQL.
-  const others = /^pg_|^pgbouncer_/;
+  const others = /^pg_|^pgbouncer_|^bana_capture_/;
   await eventually(
     async () => {
       expect((await withoutSeries(expressions)).filter((name) => !others.test(name))).toEqual([]);

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { findNode } from "../../../tools/local/node/lifecycle.ts";
+import { clusterId } from "../../../tools/local/node/spec.ts";
 import { get, type Named, type Pod } from "./kubernetes.ts";
 import { session } from "./session.ts";
 
@@ -13,6 +14,7 @@ export interface Process {
   /** Process ids from this machine's pid namespace to the innermost one. */
   readonly pids: readonly number[];
   readonly name: string;
+  readonly command: string;
   readonly cgroups: string;
 }
 
@@ -31,6 +33,7 @@ export function processes(): Process[] {
             parent: Number(field("PPid")),
             pids: field("NSpid").split(/\s+/).map(Number),
             name: field("Name"),
+            command: readFileSync(`/proc/${entry}/cmdline`, "utf8").replaceAll("\0", " "),
             cgroups,
           },
         ];
@@ -57,14 +60,32 @@ export function killTree(pid: number): void {
   const all = processes();
   const below = (parent: number): number[] =>
     all.filter((child) => child.parent === parent).flatMap((child) => [child.pid, ...below(child.pid)]);
-  for (const victim of [pid, ...below(pid)]) {
-    try {
-      process.kill(victim, "SIGKILL");
-    } catch (error) {
-      // a process may have ended because its parent was killed
-      if ((error as NodeJS.ErrnoException).code !== "ESRCH") throw error;
-    }
+  for (const victim of [pid, ...below(pid)]) signal(victim, "SIGKILL");
+}
+
+/** Signals a process, unless it has ended meanwhile. */
+function signal(pid: number, name: NodeJS.Signals): void {
+  try {
+    process.kill(pid, name);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "ESRCH") throw error;
   }
+}
+
+/** Stops the cluster's processes whose command lines match, and those that replace them. Returns the function that undoes it. */
+export function freeze(command: RegExp): () => void {
+  const cluster = clusterId(session().stateDir);
+  const signalAll = (name: NodeJS.Signals) => {
+    const found = processes().filter((each) => each.cgroups.includes(cluster) && command.test(each.command));
+    for (const { pid } of found) signal(pid, name);
+    return found.length;
+  };
+  if (signalAll("SIGSTOP") === 0) throw new Error(`no process matches ${command}`);
+  const timer = setInterval(() => signalAll("SIGSTOP"), 1000);
+  return () => {
+    clearInterval(timer);
+    signalAll("SIGCONT");
+  };
 }
 
 /** Process id of the node's first process in this machine's pid namespace. */

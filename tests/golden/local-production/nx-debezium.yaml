@@ -23,7 +23,8 @@ ConfigMap nx-search/nx-debezium:
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      offset.flush.interval.ms=10000
+      # With the heartbeat's interval, this is the resolution of capture/freshness.sql.
+      offset.flush.interval.ms=5000
       # Each worker reads these topics all the time. A read waits this long for new records; by default an idle worker asks the brokers
       # twice a second for each topic.
       fetch.max.wait.ms=5000
@@ -96,7 +97,8 @@ ConfigMap nx-search/nx-debezium:
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      offset.flush.interval.ms=10000
+      # With the heartbeat's interval, this is the resolution of capture/freshness.sql.
+      offset.flush.interval.ms=5000
       # Each worker reads these topics all the time. A read waits this long for new records; by default an idle worker asks the brokers
       # twice a second for each topic.
       fetch.max.wait.ms=5000
@@ -169,7 +171,7 @@ ConfigMap nx-search/nx-debezium:
         "snapshot.mode": "initial",
         "internal.log.position.check.enable": "false",
         "snapshot.isolation.mode": "read_committed",
-        "heartbeat.interval.ms": "10000",
+        "heartbeat.interval.ms": "5000",
         "heartbeat.action.query": "select debezium.beat()",
         "signal.data.collection": "debezium.signal",
         "tombstones.on.delete": "true",
@@ -204,7 +206,7 @@ ConfigMap nx-search/nx-debezium:
         "snapshot.mode": "initial",
         "internal.log.position.check.enable": "false",
         "snapshot.isolation.mode": "read_committed",
-        "heartbeat.interval.ms": "10000",
+        "heartbeat.interval.ms": "5000",
         "heartbeat.action.query": "select debezium.beat()",
         "signal.data.collection": "debezium.signal",
         "tombstones.on.delete": "true",
@@ -219,8 +221,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: 5e513c79af2fdb28ddfd2322da3c87dc09844349aac850f0adc11cdb177d316e
-    other: 7023fae67e3bcd4baeea5e056bb601af58e700db22fc7420868ad31fa19cd987
+    production: e8057f5f3f1fbcf2ae7668d2b4741bffe059fadad289f837c9c32965c42275e9
+    other: f36835017b19f1659f6d4df0ce7827a969bacf9ba64025b346464184c1160d03
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m
@@ -248,8 +250,8 @@ Job nx-persistent/nx-postgresql-cdc-init:
       node.kubernetes.io/pool: default
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    production: 81adaf16d69bb8592fb786889b9a2c6409a5960c1bd7cf1be5fc1d422028f192
-    other: dc87ff9f64fde725d1fa93bc2d667c71b3fbb014342cb58c5d0f381bd83a7134
+    production: 464f7721ddfa142d382345172d1d7af2ef43e89ceb0a0be75882a4409b2045fe
+    other: 6f24ed4cadcddf5529fc6f65dfced47f8424c54f72658afae30dbe23929e3fa7
   spec.template.spec.containers[register].image:
     production: debezium/connect:3.0.0.Final
     other: local.bana/maven-debezium-connect:3.0.8

@@ -22,7 +22,7 @@ ConfigMap nx-search/nx-debezium:
         "snapshot.mode": "initial",
         "internal.log.position.check.enable": "false",
         "snapshot.isolation.mode": "read_committed",
-        "heartbeat.interval.ms": "10000",
+        "heartbeat.interval.ms": "5000",
         "heartbeat.action.query": "select debezium.beat()",
         "signal.data.collection": "debezium.signal",
         "tombstones.on.delete": "true",
@@ -57,7 +57,7 @@ ConfigMap nx-search/nx-debezium:
         "snapshot.mode": "initial",
         "internal.log.position.check.enable": "false",
         "snapshot.isolation.mode": "read_committed",
-        "heartbeat.interval.ms": "10000",
+        "heartbeat.interval.ms": "5000",
         "heartbeat.action.query": "select debezium.beat()",
         "signal.data.collection": "debezium.signal",
         "tombstones.on.delete": "true",
@@ -98,8 +98,8 @@ Job nx-persistent/nx-postgresql-cdc-init:
       node.kubernetes.io/pool: default
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    staging: 81adaf16d69bb8592fb786889b9a2c6409a5960c1bd7cf1be5fc1d422028f192
-    other: dc87ff9f64fde725d1fa93bc2d667c71b3fbb014342cb58c5d0f381bd83a7134
+    staging: 464f7721ddfa142d382345172d1d7af2ef43e89ceb0a0be75882a4409b2045fe
+    other: 6f24ed4cadcddf5529fc6f65dfced47f8424c54f72658afae30dbe23929e3fa7
   spec.template.spec.containers[register].image:
     staging: debezium/connect:3.0.0.Final
     other: local.bana/maven-debezium-connect:3.0

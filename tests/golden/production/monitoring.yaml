@@ -249,11 +249,11 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
               severity: critical
           - alert: BanaCaptureStopped
             annotations:
-              description: "First: kubectl --namespace nx-search exec deployment/nx-debezium -- sh /etc/debezium/check.sh"
+              description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- psql --username=postgres --command='select * from debezium.problems()' --dbname=nx_seller_core"
               runbook_url: docs/on-call.md#change-data-capture-is-silent
-              summary: "Debezium is not reading its slot: database changes reach neither Kafka nor search"
-            expr: (max by (cluster, prometheus) (cnpg_pg_replication_slots_active{namespace="nx-persistent", slot_name="nx_debezium"} and on (cluster, prometheus, instance) cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == 0) or 0 * max by (cluster, prometheus) (cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == bool 0)) == 0 and on (cluster, prometheus) max by (cluster, prometheus) (cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == bool 0) == 1
-            for: 5m
+              summary: "Change events are over a minute behind: recent commits have reached neither Kafka nor search"
+            expr: (max by (cluster, prometheus) (cnpg_bana_capture_age_seconds{namespace="nx-persistent"} and on (cluster, prometheus, instance) cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == 0) or Inf + max by (cluster, prometheus) (cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == bool 0)) > 60 and on (cluster, prometheus) max by (cluster, prometheus) (cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == bool 0) == 1
+            for: 3m
             labels:
               severity: critical
           - alert: BanaPostgresqlArchiveFails
@@ -344,6 +344,15 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
               summary: The loss of {{ $labels.place }} can stop {{ $labels.store }}, which has {{ $value }} pods there
             expr: (count by (cluster, prometheus, store, place) (label_replace(label_replace(group by (cluster, prometheus, pod, node) (kube_pod_info{namespace=~"nx-(persistent|broker|search)", pod=~"(nx-postgresql|nx-kafka|nx-controller|nx-typesense|nx-redis)-[0-9]+"}), "store", "$1", "pod", "(.+)-[0-9]+") and on (cluster, prometheus, pod, node) group by (cluster, prometheus, pod, node) (kube_pod_info{namespace=~"nx-(persistent|broker|search)", node!=""}), "place", "node $1", "node", "(.+)")) > on (cluster, prometheus, store) group_left () ceil(count by (cluster, prometheus, store) (label_replace(group by (cluster, prometheus, pod, node) (kube_pod_info{namespace=~"nx-(persistent|broker|search)", pod=~"(nx-postgresql|nx-kafka|nx-controller|nx-typesense|nx-redis)-[0-9]+"}), "store", "$1", "pod", "(.+)-[0-9]+")) / 3) and on (cluster, prometheus) count by (cluster, prometheus) (group by (cluster, prometheus, place) (label_replace(group by (cluster, prometheus, pod, node) (kube_pod_info{namespace=~"nx-(persistent|broker|search)", node!=""}) and on (cluster, prometheus, pod, node) group by (cluster, prometheus, pod, node) (kube_pod_info{namespace=~"nx-(persistent|broker|search)", node!=""}), "place", "node $1", "node", "(.+)"))) > 1) or (count by (cluster, prometheus, store, place) (label_replace(label_replace(group by (cluster, prometheus, pod, node) (kube_pod_info{namespace=~"nx-(persistent|broker|search)", pod=~"(nx-postgresql|nx-kafka|nx-controller|nx-typesense|nx-redis)-[0-9]+"}), "store", "$1", "pod", "(.+)-[0-9]+") * on (cluster, prometheus, node) group_left (label_topology_kubernetes_io_zone) group by (cluster, prometheus, node, label_topology_kubernetes_io_zone) (kube_node_labels{label_topology_kubernetes_io_zone!=""}), "place", "zone $1", "label_topology_kubernetes_io_zone", "(.+)")) > on (cluster, prometheus, store) group_left () ceil(count by (cluster, prometheus, store) (label_replace(group by (cluster, prometheus, pod, node) (kube_pod_info{namespace=~"nx-(persistent|broker|search)", pod=~"(nx-postgresql|nx-kafka|nx-controller|nx-typesense|nx-redis)-[0-9]+"}), "store", "$1", "pod", "(.+)-[0-9]+")) / 3) and on (cluster, prometheus) count by (cluster, prometheus) (group by (cluster, prometheus, place) (label_replace(group by (cluster, prometheus, pod, node) (kube_pod_info{namespace=~"nx-(persistent|broker|search)", node!=""}) * on (cluster, prometheus, node) group_left (label_topology_kubernetes_io_zone) group by (cluster, prometheus, node, label_topology_kubernetes_io_zone) (kube_node_labels{label_topology_kubernetes_io_zone!=""}), "place", "zone $1", "label_topology_kubernetes_io_zone", "(.+)"))) > 1)
             for: 30m
+            labels:
+              severity: warning
+          - alert: BanaOperatorDown
+            annotations:
+              description: "First: kubectl --namespace {{ $labels.namespace }} logs deployment/{{ $labels.deployment }} --tail 20"
+              runbook_url: docs/on-call.md#an-operator-or-the-watchdog-is-down
+              summary: "{{ $labels.deployment }} has no ready pod: failovers, backups or renewals that need it do not happen"
+            expr: (max by (cluster, prometheus, namespace, deployment) (kube_deployment_status_replicas_available{namespace="nx-persistent", deployment=~"nx-postgresql-watchdog"} or 0 * last_over_time(kube_deployment_status_replicas_available{namespace="nx-persistent", deployment=~"nx-postgresql-watchdog"}[1d])) or max by (cluster, prometheus, namespace, deployment) (kube_deployment_status_replicas_available{namespace="cnpg-system", deployment=~"cnpg-controller-manager"} or 0 * last_over_time(kube_deployment_status_replicas_available{namespace="cnpg-system", deployment=~"cnpg-controller-manager"}[1d])) or max by (cluster, prometheus, namespace, deployment) (kube_deployment_status_replicas_available{namespace="cnpg-system", deployment=~".*barman-cloud"} or 0 * last_over_time(kube_deployment_status_replicas_available{namespace="cnpg-system", deployment=~".*barman-cloud"}[1d]))) == 0
+            for: 5m
             labels:
               severity: warning
           - alert: BanaTypesenseDown

@@ -23,7 +23,8 @@ ConfigMap nx-search/nx-debezium:
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      offset.flush.interval.ms=10000
+      # With the heartbeat's interval, this is the resolution of capture/freshness.sql.
+      offset.flush.interval.ms=5000
       # Each worker reads these topics all the time. A read waits this long for new records; by default an idle worker asks the brokers
       # twice a second for each topic.
       fetch.max.wait.ms=5000
@@ -96,7 +97,8 @@ ConfigMap nx-search/nx-debezium:
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      offset.flush.interval.ms=10000
+      # With the heartbeat's interval, this is the resolution of capture/freshness.sql.
+      offset.flush.interval.ms=5000
       # Each worker reads these topics all the time. A read waits this long for new records; by default an idle worker asks the brokers
       # twice a second for each topic.
       fetch.max.wait.ms=5000
@@ -151,8 +153,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: 7023fae67e3bcd4baeea5e056bb601af58e700db22fc7420868ad31fa19cd987
-    other: 5e513c79af2fdb28ddfd2322da3c87dc09844349aac850f0adc11cdb177d316e
+    staging: f36835017b19f1659f6d4df0ce7827a969bacf9ba64025b346464184c1160d03
+    other: e8057f5f3f1fbcf2ae7668d2b4741bffe059fadad289f837c9c32965c42275e9
 Job nx-persistent/nx-postgresql-cdc-init:
   spec.template.metadata.annotations.checksum/primary-server:
     staging: nx-postgresql-primary

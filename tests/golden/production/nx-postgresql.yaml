@@ -64,6 +64,10 @@ Cluster nx-persistent/nx-postgresql (not in staging):
         disabledDefaultServices:
           - ro
           - r
+    monitoring:
+      customQueriesSecret:
+        - key: metrics.yaml
+          name: nx-postgresql-metrics
     plugins:
       - enabled: true
         isWALArchiver: true
@@ -110,7 +114,7 @@ Cluster nx-persistent/nx-postgresql (not in staging):
     primaryUpdateStrategy: unsupervised
     probes:
       liveness:
-        failureThreshold: 4
+        failureThreshold: 30
         isolationCheck:
           connectionTimeout: 2000
           enabled: true
@@ -224,13 +228,13 @@ ConfigMap nx-persistent/nx-postgresql-store-check (not in staging):
 ConfigMap nx-persistent/nx-postgresql-watchdog (not in staging):
   apiVersion: v1
   data:
-    absent-replicas.sql: components/postgresql/cloudnative-pg/watchdog/absent-replicas.sql 79c9ea91fcea
-    absent_replicas.py: components/postgresql/cloudnative-pg/watchdog/absent_replicas.py 370130b0c3e5
+    absent-replicas.sql: components/postgresql/cloudnative-pg/watchdog/absent-replicas.sql e3d86afa56fc
+    absent_replicas.py: components/postgresql/cloudnative-pg/watchdog/absent_replicas.py cb54a416a6b4
     api.py: components/postgresql/cloudnative-pg/watchdog/api.py e3a960ebbe15
     hung_primary.py: components/postgresql/cloudnative-pg/watchdog/hung_primary.py b17768165768
-    lost_primary.py: components/postgresql/cloudnative-pg/watchdog/lost_primary.py ee86050a7997
-    main.py: components/postgresql/cloudnative-pg/watchdog/main.py 17a2598fc900
-    postgres.py: components/postgresql/cloudnative-pg/watchdog/postgres.py 716c4f2ab93d
+    lost_primary.py: components/postgresql/cloudnative-pg/watchdog/lost_primary.py cb0c6be1c938
+    main.py: components/postgresql/cloudnative-pg/watchdog/main.py 31f474563912
+    postgres.py: components/postgresql/cloudnative-pg/watchdog/postgres.py c8a574f813b6
   kind: ConfigMap
   metadata:
     labels:
@@ -315,7 +319,7 @@ Deployment nx-persistent/nx-postgresql-watchdog (not in staging):
     template:
       metadata:
         annotations:
-          checksum/files: 45362f05452705b943e342097d79f05bf11f7f9005e898b825d5c38732b256e5
+          checksum/files: c4b9090e95de430626acf57b27080ea95e66bf58022ffc6706beb44e0ff3b13a
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: nx-postgresql-watchdog
@@ -1029,6 +1033,19 @@ Secret nx-persistent/nx-postgresql-app-secret:
   type:
     staging: Opaque
     other: kubernetes.io/basic-auth
+Secret nx-persistent/nx-postgresql-metrics (not in staging):
+  apiVersion: v1
+  kind: Secret
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-metrics
+    namespace: nx-persistent
+  stringData:
+    secret:
+      metrics.yaml: components/postgresql/metrics.yaml 5e20d9818d15
+  type: Opaque
 Secret nx-persistent/nx-postgresql-replication-secret (in staging only): null
 Secret nx-persistent/nx-postgresql-superuser-secret:
   metadata.labels.cnpg.io/reload:

@@ -1,14 +1,15 @@
 ConfigMap nx-persistent/nx-postgresql-cdc-init:
   apiVersion: v1
   data:
-    cdc.sql: components/debezium/capture/cdc.sql 2d4f09ab2c99
+    cdc.sql: components/debezium/capture/cdc.sql 21a6ed47a925
     declaration.sql: components/debezium/capture/declaration.sql 7a440e53723c
-    heartbeat.sql: components/debezium/capture/heartbeat.sql 1c747eb1b1f4
+    freshness.sql: components/debezium/capture/freshness.sql 24f163141f1e
+    heartbeat.sql: components/debezium/capture/heartbeat.sql ddba1150e20e
     init.sh: components/debezium/capture/init.sh ed41f7f55cdc
     lost-worker.sql: components/debezium/capture/lost-worker.sql 4a7d99aa41ee
     partitions.sql: components/debezium/capture/partitions.sql c20c7beabd0c
-    problems.sql: components/debezium/capture/problems.sql 9da236ba2e93
-    stale-slot.sql: components/debezium/capture/stale-slot.sql b5b06a1154d6
+    problems.sql: components/debezium/capture/problems.sql 53ac499f18cf
+    stale-slot.sql: components/debezium/capture/stale-slot.sql 188d0c8e31c5
     topic-names.sql: components/debezium/capture/topic-names.sql e5b2b9f1acf0
   kind: ConfigMap
   metadata:
@@ -44,7 +45,8 @@ ConfigMap nx-search/nx-debezium:
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      offset.flush.interval.ms=10000
+      # With the heartbeat's interval, this is the resolution of capture/freshness.sql.
+      offset.flush.interval.ms=5000
       # Each worker reads these topics all the time. A read waits this long for new records; by default an idle worker asks the brokers
       # twice a second for each topic.
       fetch.max.wait.ms=5000
@@ -116,7 +118,7 @@ ConfigMap nx-search/nx-debezium:
         "snapshot.mode": "initial",
         "internal.log.position.check.enable": "false",
         "snapshot.isolation.mode": "read_committed",
-        "heartbeat.interval.ms": "10000",
+        "heartbeat.interval.ms": "5000",
         "heartbeat.action.query": "select debezium.beat()",
         "signal.data.collection": "debezium.signal",
         "tombstones.on.delete": "true",
@@ -129,12 +131,12 @@ ConfigMap nx-search/nx-debezium:
         "topic.creation.default.replication.factor": "3",
         "topic.creation.default.partitions": "3"
       }
-    health.sh: components/debezium/health.sh 905c28a83a64
+    health.sh: components/debezium/health.sh 870ed83095d8
     log4j.properties: components/debezium/log4j.properties dd072d478879
     probe.sh: components/debezium/probe.sh 32ba2c02086a
     ready.sh: components/debezium/ready.sh 32c4f20cce50
-    register.sh: components/debezium/register.sh dd7ef6cf309f
-    restart-failed.sh: components/debezium/restart-failed.sh 6a47cd775ad5
+    register.sh: components/debezium/register.sh ea3d3ce1bd0e
+    restart-failed.sh: components/debezium/restart-failed.sh 53677cce9ab9
     start.sh: components/debezium/start.sh 6053574fdd84
   kind: ConfigMap
   metadata:
@@ -173,7 +175,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 7023fae67e3bcd4baeea5e056bb601af58e700db22fc7420868ad31fa19cd987
+          checksum/files: f36835017b19f1659f6d4df0ce7827a969bacf9ba64025b346464184c1160d03
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -335,7 +337,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 091be7761caff06100cc337db95e115afe403b5a8a28d8736c9311eb8e659f5c
+          checksum/files: e34f3b0d87f3bcb81bcee936ed20c4130843c80023763ad48caa5ba23c24a134
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -433,8 +435,8 @@ Job nx-search/nx-debezium-init:
     template:
       metadata:
         annotations:
-          checksum/connector: 81adaf16d69bb8592fb786889b9a2c6409a5960c1bd7cf1be5fc1d422028f192
-          checksum/script: 40c381b84c745ec335952dc69619e2d90bbbc00c907cbcf867180c536591f18a
+          checksum/connector: 464f7721ddfa142d382345172d1d7af2ef43e89ceb0a0be75882a4409b2045fe
+          checksum/script: 1d70661cd1381bdf525b1d9330e7e93a06f8d8b76bd660c8310a2fc466b6822c
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: nx-debezium-init

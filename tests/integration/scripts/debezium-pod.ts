@@ -42,6 +42,7 @@ beforeEach(async () => {
   elapse(0);
   worker = new ConnectWorker();
   worker.answer("GET /", [200, '{"version":"3.8.0"}']);
+  worker.answer(`GET ${connector}/config`, [404, '{"error_code":404,"message":"Connector nx-debezium not found"}']);
   url = await worker.start();
 });
 

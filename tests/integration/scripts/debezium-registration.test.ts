@@ -36,7 +36,11 @@ describe("the registration", () => {
     });
 
     test("deletes the offset while the connector is stopped, then resumes it with the new configuration", async () => {
-      worker.answer(`GET ${connector}/config`, [409], [200, JSON.stringify({ ...moved, "bana.log": "nx-postgresql" })]);
+      const starting = [404, '{"error_code":404,"message":"HTTP 404 Not Found"}'] as const;
+      worker.answer(`GET ${connector}/config`, [409], starting, [
+        200,
+        JSON.stringify({ ...moved, "bana.log": "nx-postgresql" }),
+      ]);
       worker.answer(status, [200, statusOf("STOPPED")], running);
       const { code, output } = await run("register.sh");
       expect(output).toBe(

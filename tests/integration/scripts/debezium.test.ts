@@ -223,3 +223,12 @@ describe("the worker", () => {
     expect((await run("check.sh")).output).toContain("the worker does not answer");
   });
 });
+
+test.each([
+  ["has no routes yet", [404, '{"error_code":404,"message":"HTTP 404 Not Found"}']],
+  ["has read the configuration, but no status", [200, "{}"]],
+] as const)("a starting worker that %s does not call the connector unregistered", async (_, answer) => {
+  worker.answer(status, [404, unknown]);
+  worker.answer("GET /connectors/nx-debezium/config", answer);
+  expect((await run("check.sh")).output).toMatch(/^the worker is starting/);
+});

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
+import { readFileSync, writeFileSync } from "node:fs";
 import { eventually } from "../../e2e/support/eventually.ts";
 import { ApiServer } from "./api-server.ts";
 import { Instances, type Instance } from "./instances.ts";
@@ -110,6 +111,28 @@ describe("while a replica is away", () => {
     for (const watchdog of watchdogs)
       await watchdog.start({ PRIMARY: primary.address, PGPORT: String(port), INTERVAL: "0.5" });
     expect(events()).toContain("'first'");
+  });
+
+  test("watchdogs that run in step under writes take turns, and leave no slot held", () => {
+    const script = `${primary.volume}/in-step.sql`;
+    const repeated = readFileSync(`${scripts}/cloudnative-pg/watchdog/absent-replicas.sql`, "utf8");
+    const holdsNone = "select 1 / (count(*) = 0)::int from pg_replication_slots where active_pid = pg_backend_pid();";
+    writeFileSync(script, `insert into notes values ('in step');\n${repeated}\n${holdsNone}`);
+    const load = ["--no-vacuum", "--client=8", "--transactions=150", `--file=${script}`];
+    expect(primary.run("pgbench", "--username=postgres", ...load, "postgres")).toMatchObject({ code: 0 });
+    expect(events()).toContain("'in step'");
+  });
+
+  test("an error while a watchdog has the slot is logged, and releases it", async () => {
+    // From now on, the slot is asked to go back.
+    primary.sql(`alter function pg_replication_slot_advance rename to advance;
+      create function pg_catalog.pg_replication_slot_advance(name, pg_lsn) returns record return advance($1, '0/1')`);
+    await eventually(() => expect(watchdogs[0]?.log).toMatch(/cannot check the replication slots: cannot advance/));
+    primary.sql(
+      "drop function pg_replication_slot_advance; alter function advance rename to pg_replication_slot_advance",
+    );
+    write("after an error");
+    expect(events()).toContain("'after an error'");
   });
 
   test("a commit that no replica has gets no event until one has it", async () => {

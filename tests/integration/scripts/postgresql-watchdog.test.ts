@@ -5,6 +5,7 @@ import type { Answer, ApiRequest } from "./api-server.ts";
 import { answering, deleting, hanging, recorded } from "./recorded-failovers.ts";
 import type { State } from "./recorded-failovers.ts";
 import { clusters, pods, Watchdog } from "./watchdog.ts";
+import { Instances } from "./instances.ts";
 
 const probes = 28080;
 
@@ -157,15 +158,25 @@ describe("nothing is deleted", () => {
   });
 });
 
-test("the pod is ready while the Clusters can be read", async () => {
-  const status = async () => (await fetch(`http://127.0.0.1:${String(probes)}/`)).status;
+test("the pod is ready while the Clusters can be read and the primary lets it in", async () => {
+  const answers = (code: number) =>
+    eventually(async () => expect((await fetch(`http://127.0.0.1:${probes}/`)).status).toBe(code), { interval: 0.05 });
+  const instances = new Instances(25474);
+  const [primary] = instances.all;
   states = [];
-  await start(0);
-  await eventually(async () => expect(await status()).toBe(200), { interval: 0.05 });
-  refusal = () => 403;
-  await eventually(async () => expect(await status()).toBe(503), { interval: 0.05 });
-  refusal = () => undefined;
-  await eventually(async () => expect(await status()).toBe(200), { interval: 0.05 });
-  await eventually(() => log().endsWith("again\n"), { interval: 0.05 });
-  expect(log()).toMatch(/^cannot check the primaries: OSError: GET .*HTTP 403 .*\nthe Clusters can be read again\n$/);
+  try {
+    await instances.start();
+    await watchdog.start({ PORT: String(probes), PRIMARY: primary.address, PGPORT: String(primary.port) });
+    await answers(200);
+    refusal = () => 403;
+    await answers(503);
+    refusal = () => undefined;
+    await answers(200);
+    await eventually(() => log().endsWith("again\n"), { interval: 0.05 });
+    expect(log()).toMatch(/^cannot check the primaries: OSError: GET .*HTTP 403 .*\nthe Clusters can be read again\n$/);
+    primary.down();
+    await answers(503);
+  } finally {
+    instances.remove();
+  }
 });

@@ -156,7 +156,7 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     expect(loggedIn("cdc_user", "-c", "select 1").code).toBe(0);
   });
 
-  test("keeps it from the database of the exporters", () => {
+  test("keeps it from the maintenance database", () => {
     const create = "create function public.left_behind() returns void language sql as 'select'";
     expect(loggedIn(application, "--dbname=postgres", "-c", create).output).toContain("permission denied");
   });

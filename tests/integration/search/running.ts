@@ -40,6 +40,8 @@ export class RunningSearch {
   readonly kafka = new MockKafka();
   readonly url: string;
   log = "";
+  /** Whether nothing comes through the slot, while Debezium goes on with its heartbeats. */
+  isSlotHeld = false;
   /** A session of the application. */
   app!: pg.Client;
   readonly #number: number;
@@ -50,6 +52,7 @@ export class RunningSearch {
   };
   #config!: Config;
   #heartbeat: NodeJS.Timeout | undefined;
+  #beat = Promise.resolve();
   #worker: ChildProcess | undefined;
   #keys: Server | undefined;
 
@@ -68,7 +71,11 @@ export class RunningSearch {
       this.kafka.append((JSON.parse(payload) as { topic: string }).topic, [payload]),
     );
     await listener.query(`${announce}; listen events`);
-    this.#heartbeat = setInterval(() => this.kafka.append(heartbeatTopic("shop"), ["{}"]), 1000);
+    const debezium = await this.database.connect("cdc_user");
+    this.#heartbeat = setInterval(() => {
+      this.kafka.append(heartbeatTopic("shop"), ["{}"]);
+      this.#beat = this.#beat.then(() => this.#beatAs(debezium));
+    }, 1000);
     this.#config = {
       collections: [],
       // Far from now: tests ask for their comparisons.
@@ -148,9 +155,16 @@ export class RunningSearch {
   async remove(): Promise<void> {
     await this.stop();
     clearInterval(this.#heartbeat);
+    await this.#beat;
     this.kafka.close();
     await Promise.all([this.database.remove(), this.#nodes.remove()]);
     rmSync(this.#options.cwd, { recursive: true });
+  }
+
+  async #beatAs(debezium: pg.Client): Promise<void> {
+    await debezium.query("select debezium.beat()");
+    if (!this.isSlotHeld)
+      await debezium.query("select pg_replication_slot_advance('nx_debezium', pg_current_wal_lsn())");
   }
 
   #file(name: string): string {

@@ -100,3 +100,14 @@ test("readers at different positions get each event once, whether another is hel
   expect((await stalled.until(() => true)).length).toBeLessThan(2200);
   expect(await stalled.toEnd()).toEqual(range(5, 3000));
 });
+
+test("a heartbeat counts when PostgreSQL has confirmed it and all events before it are read", async () => {
+  kafka.append("__debezium-heartbeat.shop", ["{}"]);
+  const { reader, until, toEnd } = read(["orders"]);
+  await toEnd();
+  expect(reader.take().heartbeatAt).toBeUndefined();
+  // In a new topic, and more than a reader holds.
+  for (const from of range(0, 60)) insert("orders", range(from * 100, from * 100 + 100));
+  topics.capturedUntil = 5;
+  expect(await until(({ heartbeatAt }) => heartbeatAt === 5)).toHaveLength(6000);
+});

@@ -10,6 +10,8 @@ describe("a report", () => {
     report: { live, problems: [] },
     reportedAt: now - 500,
     failure: null,
+    capturedUntil: now - 3000,
+    clockSkew: 0,
   };
 
   test("says the same to people and to Prometheus", () => {
@@ -30,12 +32,22 @@ describe("a report", () => {
     ]);
   });
 
-  test("without a heartbeat is not well, although no event waits", () => {
-    const silent = { ...posted, report: { live: { ...live, lag: 0, heartbeatAt: now - 90_000 }, problems: [] } };
+  test.each([
+    [90, 1, "the events of the last 90 s have not reached Kafka"],
+    [3, 90, "Kafka has the events, but the worker does not read them"],
+    [3, 1, "Kafka has the events, but the worker has not written them yet"],
+  ])("is as far behind as its heartbeat, and says where (capture %i s, Kafka %i s)", (capture, kafka, where) => {
+    const stale = { ...live, lag: 0, heartbeatAt: now - 90_000, followedAt: now - kafka * 1000 };
+    const silent = { ...posted, capturedUntil: now - capture * 1000, report: { live: stale, problems: [] } };
     expect(statusOf(silent, now)).toMatchObject({
-      line: expect.stringMatching(/0.0 s behind, heartbeat 90 s ago$/),
+      line: expect.stringMatching(/ 90.0 s behind, heartbeat 90 s ago$/),
+      delay: expect.stringContaining(where),
       isWell: false,
     });
+  });
+
+  test("is judged by PostgreSQL's clock", () => {
+    expect(statusOf({ ...posted, clockSkew: 100_000 }, now)).toMatchObject({ heartbeat: 103, isWell: false });
   });
 
   test("that nobody renews falls behind, and names the failure", () => {

@@ -4,6 +4,8 @@
 -- Without synchronous replicas there is no such check, and events go on waiting.
 --
 -- A copy of the slot, _kept_* for _cnpg_*, retains what the replica needs to catch up, up to max_slot_wal_keep_size.
+--
+-- No exception may be caught here: PostgreSQL releases a slot that a function has acquired only if the error ends the statement.
 do $$
 declare
   listed constant text[] := regexp_split_to_array(current_setting('synchronized_standby_slots'), '\s*,\s*');
@@ -13,6 +15,9 @@ declare
   slot record;
   kept text;
 begin
+  -- The watchdogs take turns. The key is "watchdog" in ASCII.
+  perform pg_advisory_xact_lock(0x7761746368646f67);
+
   select coalesce(array_agg(s.slot_name), '{}'), (array_agg(r.flush_lsn order by r.flush_lsn desc))[quorum] into streaming, durable
     from pg_replication_slots s join pg_stat_replication r on r.pid = s.active_pid
    where s.slot_name = any (listed) and r.state = 'streaming' and r.flush_lsn is not null;
@@ -42,8 +47,6 @@ begin
       perform pg_replication_slot_advance(slot.slot_name, durable);
     end if;
   end loop;
-exception when object_in_use or duplicate_object or undefined_object or object_not_in_prerequisite_state then
-  -- The replica, the operator or the other watchdog has just changed the slot. The next run sees its new state.
 end $$;
 
 select exists (select from pg_replication_slots where slot_name ^@ '_kept_');

@@ -40,7 +40,8 @@ def has_lost_primary(name):
     try:
         with contextlib.closing(postgres.connect(pod["status"]["podIP"])) as replica:
             return postgres.ask(replica, f"select pg_is_in_recovery() and not exists ({receives})")
-    except psycopg2.Error:
+    except psycopg2.Error as error:
+        print(f"cannot ask {name} whether it has lost the primary: {postgres.explain(error)}")
         return None
 
 

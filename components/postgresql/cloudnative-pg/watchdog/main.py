@@ -1,6 +1,6 @@
 """The watchdog: handles the failures of PostgreSQL's servers for which CloudNativePG would wait.
 
-It never promotes a server. Its pods do not coordinate: each action is harmless if both take it.
+It never promotes a server. Both of its pods are active: a precondition guards each deletion, and a lock each change of slots.
 """
 
 import http.client
@@ -38,12 +38,12 @@ def look(since):
 
 
 class Health(http.server.BaseHTTPRequestHandler):
-    """Answers probes: ready as long as the Clusters can be read."""
+    """Answers probes: ready as long as the Clusters can be read and the primary's slots checked."""
 
     is_ready = False
 
     def do_GET(self):
-        self.send_response(200 if Health.is_ready else 503)
+        self.send_response(200 if Health.is_ready and absent_replicas.is_working else 503)
         self.end_headers()
 
     def log_message(self, *_):

@@ -27,3 +27,8 @@ def ask(connection, sql):
     with connection.cursor() as cursor:
         cursor.execute(sql)
         return cursor.fetchone()[0]
+
+
+def explain(error):
+    """An error on one line."""
+    return " ".join(str(error).split())

@@ -6,7 +6,6 @@ import { commonLabels } from "../../../contract/names.ts";
 import { checksum, readFiles } from "../../../kubernetes/config-files.ts";
 import { disruptionBudget } from "../../../kubernetes/objects.ts";
 import { configFiles, restrictedPod, withFastEviction, type PodArgs } from "../../../kubernetes/pod.ts";
-import { isolatedSeconds, primaryLease } from "../cluster.ts";
 import { database, watchdog } from "../endpoints.ts";
 import { primaryHostOf } from "../names.ts";
 
@@ -29,11 +28,8 @@ const scripts = [
  */
 const patience = 20;
 
-/**
- * Seconds without a renewal of its lease after which a primary counts as lost. Its successor then waits for the lease to expire:
- * by that time, a primary that is only cut off has stopped itself.
- */
-const silence = isolatedSeconds - primaryLease.leaseDurationSeconds;
+/** Seconds without a renewal of its lease after which a primary counts as lost, if the replicas have lost it too. */
+const silence = 10;
 
 export interface WatchdogArgs {
   /** Name of the `Cluster` that applications use. */

@@ -1,5 +1,6 @@
 import type * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
+import path from "node:path";
 import { hostAndPort, type Address } from "../../../contract/address.ts";
 import { psql } from "../../../contract/psql.ts";
 import { checksum, readFiles } from "../../../kubernetes/config-files.ts";
@@ -8,9 +9,11 @@ import { initJob } from "../../../kubernetes/init-job.ts";
 import { configMap } from "../../../kubernetes/objects.ts";
 import { configFiles, type EnvironmentValue } from "../../../kubernetes/pod.ts";
 import type { RoleSecret } from "../../../passwords/role-secret.ts";
+import { database } from "../../names.ts";
 import { metricsInit, pgbouncerExporter, postgresqlExporter } from "./endpoints.ts";
 
 const job = "nx-postgresql-metrics-init";
+const queriesName = "nx-postgresql-metrics";
 const scripts = "/scripts";
 
 export interface PostgresqlExportersArgs {
@@ -40,19 +43,27 @@ export class PostgresqlExporters extends pulumi.ComponentResource {
     const own = { parent: this };
     const ready = this.#role(args);
     const checksums = { login: args.login.checksum };
+    const queries = readFiles(path.join(import.meta.dirname, "../.."), ["metrics.yaml"]);
+    const config = configMap(queriesName, postgresqlExporter, queries, own);
     exporter(
       "nx-postgresql-exporter",
       {
         endpoint: postgresqlExporter,
         settings,
         image: images.postgresql,
-        checksums,
+        checksums: { ...checksums, files: checksum(queries) },
+        volumes: { "/queries": configFiles(queriesName) },
+        args: [
+          "--extend.query-path=/queries/metrics.yaml",
+          // They would add some thirty series for each of the application's tables.
+          ...["--no-collector.stat_user_tables", "--no-collector.statio_user_tables"],
+        ],
         env: {
           ...login(args.login, "DATA_SOURCE_USER", "DATA_SOURCE_PASS"),
-          DATA_SOURCE_URI: `${hostAndPort(primary)}/postgres?sslmode=disable`,
+          DATA_SOURCE_URI: `${hostAndPort(primary)}/${database}?sslmode=disable&search_path=pg_catalog`,
         },
       },
-      { ...own, dependsOn: ready },
+      { ...own, dependsOn: [ready, config] },
     );
     exporter(
       "nx-pgbouncer-exporter",

@@ -36,8 +36,17 @@ export interface Connection extends Address {
   };
   /** What `npm run status` runs to find the store's problems. */
   readonly check?: Check | readonly Check[];
+  /** Of Kafka's brokers. `npm run status` compares it with what they hold. */
+  readonly logVolumes?: LogVolumes;
   /** Set if a forwarded port reaches one node only, which redirects clients to nodes whose names resolve only in the cluster. */
   readonly redirectsToNodes?: boolean;
+}
+
+/** The declared size of each volume, and the most that a partition keeps: by default, and in topics with their own retention. */
+export interface LogVolumes {
+  readonly bytes: number;
+  readonly partitionLimit: number;
+  readonly ownLimits: readonly { readonly topic: string; readonly bytes: number }[];
 }
 
 /**

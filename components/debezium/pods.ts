@@ -126,7 +126,7 @@ export const connectorConfig = (
     "topic.creation.default.partitions": String(settings.topicPartitions),
     ...(settings.badEvents === "skip" && skipBadEvents),
     // By default Debezium waits up to 500 ms for the log, and again for its own queue.
-    ...(isUrgent && { "poll.interval.ms": "50" }),
+    ...(isUrgent && { "poll.interval.ms": "50", "producer.override.linger.ms": "50" }),
   };
 };
 

@@ -26,6 +26,13 @@ export const specified = (settings: PostgresqlSettings) => ({
   timezone,
 });
 
+/** How much WAL a server keeps. Vacuum logs each page of a new table again, which would nearly double what a slot retains. */
+export const walLimits = (settings: PostgresqlSettings) => ({
+  max_slot_wal_keep_size: settings.maxSlotWalKeepSize,
+  wal_keep_size: settings.walKeepSize,
+  wal_compression: "lz4",
+});
+
 /**
  * Ends the session of a client that vanished with its machine or network, and so its locks, after five minutes. Linux
  * would wait for two hours, or for a quarter of an hour if the client has not acknowledged data. A client that leaves its

@@ -55,7 +55,7 @@ export const postgresql = z
     storage: quantity().describe("Size of each volume; can only be increased").default("20Gi"),
     maxSlotWalKeepSize: postgresqlSize()
       .describe(
-        "`max_slot_wal_keep_size`: maximum WAL retained for a replication slot. At most half of `storage`, so that WAL cannot fill the volume",
+        "`max_slot_wal_keep_size`: maximum WAL retained for a replication slot. At most half of `storage`. The volume can still fill first: `npm run status` warns when this much no longer fits beside the data",
       )
       .default("8GB"),
     walKeepSize: postgresqlSize().describe("`wal_keep_size`: minimum WAL retained").default("512MB"),

@@ -12,6 +12,7 @@ import { checkout } from "../../tools/launcher/versions.ts";
 import { status } from "../../tools/local/index.ts";
 import { clusterId } from "../../tools/local/node/spec.ts";
 import { type Session, sessionVariable } from "../e2e/support/session.ts";
+import { backfill } from "./backfill.ts";
 import { codec } from "./codec.ts";
 import { failover } from "./failover.ts";
 import { growth } from "./growth.ts";
@@ -74,6 +75,7 @@ const parts: Readonly<Record<string, Part>> = {
   pooler: { title: "pgbench with and without session reset", run: sessionReset },
   kafka: { title: "kafka-producer-perf-test", run: kafka },
   codec: { title: "Codecs of change events", run: codec },
+  backfill: { title: "A million rows in one transaction", run: backfill },
   search: { title: "Search that follows the database", run: search },
   failover: { title: "Failovers of PostgreSQL", target: production, run: () => failover() },
   "redis-failover": { title: "Failovers of Redis", target: production, run: () => redisFailover() },
@@ -107,6 +109,7 @@ images cached) and the given parts, by default all:
   pooler        pgbench through PgBouncer with session reset (pgbouncer.resetSession), compared with without
   kafka         kafka-producer-perf-test, compared with the same servers in plain pods
   codec         kafka-producer-perf-test with change events, compressed with gzip and lz4, compared with no compression
+  backfill      events a second for a million rows in one transaction, compared with pg_recvlogical; memory, WAL and disk
   search        time from a commit until it is searchable, at 200 changes a second, also beside a changed category of 100,000
                 products; a rebuild of a million rows, compared with a plain import, and its memory, with one of ten thousand;
                 that time with 50 collections, compared with one, and their takeover by the other worker

@@ -9,6 +9,7 @@ import { configMap, opaqueSecret } from "../../kubernetes/objects.ts";
 import { service } from "../../kubernetes/service.ts";
 import { statefulSet } from "../../kubernetes/stateful-set.ts";
 import type { VolumeClaims } from "../../kubernetes/volume-claims.ts";
+import { logVolumes } from "../retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
 import { KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
 import { kafka } from "./endpoint.ts";
@@ -140,6 +141,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
         client: { pod: `service/${kafka.name}`, container: "kafka" },
         check: clusterCheck,
         redirectsToNodes: true,
+        logVolumes: logVolumes(settings),
       }),
     ];
     this.sharedVariables = sharedVariables(this, mechanism, this.application);

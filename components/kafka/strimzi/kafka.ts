@@ -9,6 +9,7 @@ import type { KafkaStore, SharedVariables } from "../../contract/stores.ts";
 import { checksum, readFiles } from "../../kubernetes/config-files.ts";
 import { configMap } from "../../kubernetes/objects.ts";
 import { keepsSize } from "../../kubernetes/volume-sizes.ts";
+import { logVolumes } from "../retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
 import { clientUser, KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
 import { explainFailures } from "./conditions.ts";
@@ -125,6 +126,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
         credential: credentialFor(this.application),
         client: { pod: `service/${serviceName}`, container: "kafka" },
         redirectsToNodes: true,
+        logVolumes: logVolumes(settings),
       }),
     ];
     this.sharedVariables = sharedVariables(this, mechanism, this.application);

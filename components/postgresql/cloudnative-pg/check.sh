@@ -1,8 +1,9 @@
 #!/bin/sh
-# Check of `npm run status`, in the primary's container: check.sh SERVERS SYNCHRONOUS MINUTES. Prints each problem of the
-# cluster on a line, with the command that fixes it, and exits 1 if there is any. WAL should be archived after MINUTES.
+# Check of `npm run status`, in the primary's container: check.sh SERVERS SYNCHRONOUS MINUTES [BYTES]. Prints each problem of the
+# cluster on a line, with the command that fixes it, and exits 1 if there is any. WAL should be archived after MINUTES, and BYTES
+# is the declared size of the volume.
 set -eu
-servers=$1 synchronous=$2 minutes=$3
+servers=$1 synchronous=$2 minutes=$3 bytes=${4:-}
 # The application can leave objects in its database that are called like PostgreSQL's own: only these must be found.
 export PGOPTIONS='-c search_path=pg_catalog,pg_temp'
 
@@ -13,7 +14,14 @@ problem() {
 }
 
 ask() {
-  psql --no-psqlrc --quiet --tuples-only --no-align --username=postgres --dbname="${2:-postgres}" --command="$1"
+  psql --no-psqlrc --quiet --tuples-only --no-align --username=postgres --dbname=postgres --command="$1"
+}
+
+# problems_in FILE OPTION...
+problems_in() {
+  file=${0%/*}/$1
+  shift
+  psql --no-psqlrc --quiet --tuples-only --no-align --username=postgres --set=ON_ERROR_STOP=1 --file="$file" "$@"
 }
 
 pods="kubectl get pods --namespace nx-persistent --selector cnpg.io/podRole=instance --output wide"
@@ -75,26 +83,9 @@ if [ "$(ask "select count(*) from pg_replication_slots where slot_name = 'nx_deb
   done
 fi
 
-archive=$(psql --no-psqlrc --quiet --tuples-only --no-align --username=postgres --dbname=postgres \
-  --variable=minutes="$minutes" --file="${0%/*}/archive-problems.sql")
+archive=$(problems_in archive-problems.sql --dbname=postgres --set=minutes="$minutes")
 [ -z "$archive" ] || problem "$archive. Drain no node and switch no primary over until then: the former primary would not come back"
 
-foreign=$(ask "select string_agg(pg_describe_object(classid, objid, 0), ', ') from data_layer.foreign_owned" nx_seller_core)
-if [ -n "$foreign" ]; then
-  problem "not owned by the application: $foreign. Hand over: kubectl exec --namespace nx-persistent" \
-    "service/nx-postgresql-primary -- psql --username=postgres --dbname=nx_seller_core --command" \
-    "'select data_layer.hand_over(object) from data_layer.foreign_owned as object'"
-fi
-
-# An image with another C library or ICU sorts text differently than the indexes were built.
-outdated=$(ask "select string_agg(name, ', ') from (
-  select 'collation ' || oid::regcollation as name from pg_collation
-   where case when oid in (select refobjid from pg_depend where refclassid = 'pg_collation'::regclass)
-         then collversion <> pg_collation_actual_version(oid) end
-  union all select 'database ' || quote_ident(datname) from pg_database
-   where datname = current_database() and datcollversion <> pg_database_collation_actual_version(oid))" nx_seller_core)
-if [ -n "$outdated" ]; then
-  problem "the sort order of $outdated may have changed with the image: indexes on text can miss rows." \
-    "See docs/operations.md, \"When the sort order has changed\""
-fi
+others=$(problems_in primary-problems.sql --dbname=nx_seller_core --set=declared="$bytes")
+[ -z "$others" ] || problem "$others"
 "$healthy"

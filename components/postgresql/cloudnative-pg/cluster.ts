@@ -1,7 +1,8 @@
 import type { NodePool, PostgresqlSettings } from "../../settings/index.ts";
+import { parseQuantity } from "../../settings/quantity.ts";
 import { commonLabels, serviceHost } from "../../contract/names.ts";
 import { database, roles } from "../names.ts";
-import { declaredParameters, specified, vanishedClients } from "../parameters.ts";
+import { declaredParameters, specified, vanishedClients, walLimits } from "../parameters.ts";
 import type { Bootstrap, ClusterSpec, ExternalCluster, Plugin } from "./api.ts";
 import { archiveParameters } from "./backup-store.ts";
 import { namespace, primaryHostOf, projected, services } from "./names.ts";
@@ -40,6 +41,7 @@ export const clusterCheck = (settings: PostgresqlSettings) => [
   String(settings.instances),
   String(settings.synchronousReplicas),
   String(settings.backup.maxWalAge),
+  String(parseQuantity(settings.storage)),
 ];
 
 /** Where the custom metrics are. In a Secret, because the operator would add its own entry to a list of ConfigMaps. */
@@ -64,8 +66,7 @@ const parameters = (settings: PostgresqlSettings): Readonly<Record<string, strin
     Object.entries({
       ...specified(settings),
       ...archiveParameters(settings.backup),
-      max_slot_wal_keep_size: settings.maxSlotWalKeepSize,
-      wal_keep_size: settings.walKeepSize,
+      ...walLimits(settings),
       ...vanishedClients,
       // Copies of logical slots on the replicas: Debezium continues after a failover.
       sync_replication_slots: "on",
@@ -101,7 +102,7 @@ const primaryLease = { leaseDurationSeconds: 6, renewDeadlineSeconds: 4, retryPe
  * slow API server are enough for that. Synchronous replicas already keep a primary that is cut off from acknowledging commits, so
  * it gets 90 seconds; without them, only this probe does.
  */
-const liveness = ({ synchronousReplicas }: PostgresqlSettings) => ({
+const liveness = ({ synchronousReplicas }: PostgresqlSettings): ClusterSpec["probes"]["liveness"] => ({
   periodSeconds: 3,
   timeoutSeconds: 10,
   failureThreshold: synchronousReplicas > 0 ? 30 : 4,

@@ -109,7 +109,12 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       "archive-problems.sql",
       virtualHostedFile,
     ]);
-    const scripts = configMap(scriptsName, { namespace }, checks, own);
+    const scripts = configMap(
+      scriptsName,
+      { namespace },
+      { ...checks, ...readFiles(shared, ["primary-problems.sql"]) },
+      own,
+    );
     const queries = readFiles(shared, [metricQueries.key]);
     const metrics = opaqueSecret(metricQueries.name, { namespace }, queries, own);
     const backups =

@@ -1,7 +1,8 @@
 #!/bin/sh
-# Check of `npm run status`, on both servers: prints each problem on a line, with the command that fixes it, and exits 1
-# if there is any.
+# Check of `npm run status`, on both servers: check.sh [BYTES]. Prints each problem on a line, with the command that fixes it, and
+# exits 1 if there is any. BYTES is the declared size of the volume.
 set -eu
+bytes=${1:-}
 here=$(dirname "$0")
 . "$here/common.sh"
 
@@ -12,7 +13,7 @@ problem() {
 }
 
 ask() {
-  sql --dbname="${2:-postgres}" --command="$1"
+  sql --command="$1"
 }
 
 check_primary() {
@@ -22,23 +23,8 @@ check_primary() {
       "clone the primary again. It does so by itself: kubectl logs --namespace nx-persistent --selector" \
       "app.kubernetes.io/component=replica --all-containers"
   fi
-  foreign=$(ask "select string_agg(pg_describe_object(classid, objid, 0), ', ') from data_layer.foreign_owned" "$APP_DATABASE")
-  if [ -n "$foreign" ]; then
-    problem "not owned by the application: $foreign. Hand over: kubectl exec --namespace nx-persistent" \
-      "service/nx-postgresql-primary -- psql --username=postgres --dbname=nx_seller_core --command" \
-      "'select data_layer.hand_over(object) from data_layer.foreign_owned as object'"
-  fi
-  # An image with another C library or ICU sorts text differently than the indexes were built.
-  outdated=$(ask "select string_agg(name, ', ') from (
-    select 'collation ' || oid::regcollation as name from pg_collation
-     where case when oid in (select refobjid from pg_depend where refclassid = 'pg_collation'::regclass)
-           then collversion <> pg_collation_actual_version(oid) end
-    union all select 'database ' || quote_ident(datname) from pg_database
-     where datname = current_database() and datcollversion <> pg_database_collation_actual_version(oid))" "$APP_DATABASE")
-  if [ -n "$outdated" ]; then
-    problem "the sort order of $outdated may have changed with the image: indexes on text can miss rows." \
-      "See docs/operations.md, \"When the sort order has changed\""
-  fi
+  others=$(sql --dbname="$APP_DATABASE" --set=declared="$bytes" --file="$here/primary-problems.sql")
+  [ -z "$others" ] || problem "$others"
 }
 
 check_replica() {

@@ -1,8 +1,16 @@
 import { serverNames, type NodePool, type PostgresqlSettings, type ServerName } from "../../settings/index.ts";
+import { parseQuantity } from "../../settings/quantity.ts";
 import { serviceHost } from "../../contract/names.ts";
 import { configFiles, inMemory, scratch, secretFiles, type PodArgs } from "../../kubernetes/pod.ts";
 import { database, roles } from "../names.ts";
-import { asArguments, declaredParameters, preloadedLibraries, specified, vanishedClients } from "../parameters.ts";
+import {
+  asArguments,
+  declaredParameters,
+  preloadedLibraries,
+  specified,
+  vanishedClients,
+  walLimits,
+} from "../parameters.ts";
 import { postgresql, primary, replica, server } from "./endpoints.ts";
 
 /** Services, named after the servers that have these roles by default. */
@@ -40,8 +48,7 @@ const departures = (settings: PostgresqlSettings) => ({
   listen_addresses: "*",
   hba_file: `${scripts}/pg_hba.conf`,
   shared_preload_libraries: preloadedLibraries(settings),
-  max_slot_wal_keep_size: settings.maxSlotWalKeepSize,
-  wal_keep_size: settings.walKeepSize,
+  ...walLimits(settings),
   ...vanishedClients,
 });
 
@@ -112,7 +119,7 @@ const folders = {
 const preStop = shell("stop.sh");
 
 /** Command in the server's container that prints what is wrong with it. */
-export const serverCheck = shell("check.sh");
+export const serverCheck = ({ storage }: PostgresqlSettings) => [...shell("check.sh"), String(parseQuantity(storage))];
 
 /** Common to both pods. */
 const basePod = (pool: NodePool) => ({

@@ -121,7 +121,10 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
       replication: replication.secretName,
     };
 
-    const files = { ...readFiles(import.meta.dirname, scripts), ...readFiles(shared, ["ownership.sql"]) };
+    const files = {
+      ...readFiles(import.meta.dirname, scripts),
+      ...readFiles(shared, ["ownership.sql", "primary-problems.sql"]),
+    };
     const config = configMap(scriptsName, postgresql, files, own);
     service(primaryName, { endpoint: primary }, own);
     service(replicaName, { endpoint: replica }, own);
@@ -186,7 +189,7 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
         port,
         credential: credentialFor(this.app),
         client: place,
-        check: { ...place, command: serverCheck },
+        check: { ...place, command: serverCheck(settings) },
       });
     };
     this.connections = [

@@ -16,7 +16,9 @@ const components = path.resolve(import.meta.dirname, "../../../components/postgr
 /** The scripts in one folder, as pods mount them. */
 export const scripts = mkdtempSync(path.join(tmpdir(), "postgresql-scripts-"));
 cpSync(path.join(components, "statefulset"), scripts, { recursive: true });
-cpSync(path.join(components, "ownership.sql"), path.join(scripts, "ownership.sql"));
+/** Of both implementations. */
+export const sharedFiles = ["ownership.sql", "primary-problems.sql"];
+for (const file of sharedFiles) cpSync(path.join(components, file), path.join(scripts, file));
 // The server's user reads them.
 chmodSync(scripts, 0o755);
 afterAll(() => rmSync(scripts, { recursive: true }));

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { databaseCheck } from "../../../components/debezium/capture/pods.ts";
-import { Pair, scripts } from "./server.ts";
+import { Pair, scripts, sharedFiles } from "./server.ts";
 
 const project = path.resolve(import.meta.dirname, "../../..");
 const read = (file: string) => readFileSync(path.join(project, file), "utf8");
@@ -50,10 +50,11 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
   };
   const capture = mounted("components/debezium/capture");
   const operated = mounted("components/postgresql/cloudnative-pg");
-  cpSync(path.join(scripts, "ownership.sql"), path.join(operated, "ownership.sql"));
+  for (const file of sharedFiles) cpSync(path.join(scripts, file), path.join(operated, file));
   cpSync(path.join(import.meta.dirname, "traps.sql"), path.join(scripts, "traps.sql"));
   const options = Object.entries({
     wal_level: "logical",
+    max_slot_wal_keep_size: "500MB",
     listen_addresses: "127.0.0.1",
     hba_file: path.join(scripts, "pg_hba.conf"),
     shared_preload_libraries: "pg_stat_statements",
@@ -146,6 +147,15 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     const [commands = ""] = /^reindex [^`]*/m.exec(read("docs/operations.md")) ?? [];
     for (const command of commands.trim().split("\n")) primary.sql(command.replace("NAME", "sale.vi"));
     expect(primary.script("check.sh")).toEqual(well);
+  });
+
+  test("is told when the WAL that a slot may retain no longer fits beside the data", () => {
+    const { primary } = pair;
+    const [small, large] = [String(510 * 2 ** 20), String(2 ** 30)];
+    const found = { code: 1, output: expect.stringMatching(/^the volume \(510 MB\) can fill .* WAL may take 500 MB/) };
+    expect(primary.script("check.sh", small)).toEqual(found);
+    expect(primary.run("sh", path.join(operated, "check.sh"), "1", "0", "15", small)).toEqual(found);
+    expect(primary.script("check.sh", large)).toEqual(well);
   });
 
   // As from CloudNativePG 1.31 on.

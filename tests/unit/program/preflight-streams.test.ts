@@ -33,7 +33,8 @@ describe("debezium.capture", () => {
 
 test("topics whose partitions may keep more than a broker's volume has get a warning", async () => {
   const topic = (config: object) => findings({ settings: { kafka: { topics: { raw: { partitions: 40, config } } } } });
-  expect(await topic({})).toEqual(matching(/^warning: kafka.topics: .* 40Gi on each broker, whose volume has 10Gi/));
-  expect(await topic({ "retention.bytes": 2 ** 28 })).toEqual([]);
+  expect(await topic({})).toEqual(matching(/^warning: kafka.topics: .* 80Gi on each broker, whose volume has 10Gi/));
+  expect(await topic({ "retention.bytes": 2 ** 27 })).toEqual(matching(/open segment.* 45Gi on each broker/));
+  expect(await topic({ "retention.bytes": 2 ** 27, "segment.bytes": 2 ** 27 })).toEqual([]);
   expect(await topic({ "cleanup.policy": "compact" })).toEqual([]);
 });

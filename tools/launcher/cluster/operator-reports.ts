@@ -16,7 +16,9 @@ export interface PostgresqlCluster {
 /** The pods behind a Service, whose labels it has. */
 export interface EndpointSlice {
   readonly metadata: { readonly namespace: string; readonly labels?: Readonly<Record<string, string>> };
-  readonly endpoints?: readonly { readonly conditions?: { readonly ready?: boolean } }[] | null;
+  readonly endpoints?:
+    | readonly { readonly conditions?: { readonly ready?: boolean }; readonly targetRef?: { readonly name: string } }[]
+    | null;
 }
 
 /** One line for each report; none if all servers run and could be replaced. */

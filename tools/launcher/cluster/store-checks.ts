@@ -4,6 +4,8 @@ import type { Kubectl } from "./kubectl.ts";
 
 const TIMEOUT_MS = 30_000;
 
+export type ChoosePod = (namespace: string, target: string) => Promise<string>;
+
 /**
  * What a store's own checks find wrong; empty if it has none, or all is well.
  * @param choosePod where a check runs; rejects if it cannot run. @default where kubectl chooses
@@ -11,7 +13,7 @@ const TIMEOUT_MS = 30_000;
 export async function problemsOf(
   kubectl: Kubectl,
   connection: Connection,
-  choosePod = (_namespace: string, target: string) => Promise.resolve(target),
+  choosePod: ChoosePod = (_namespace, target) => Promise.resolve(target),
 ): Promise<string[]> {
   const problems = await Promise.all(
     [connection.check ?? []].flat().map(({ namespace = connection.namespace, ...check }) =>
@@ -24,27 +26,15 @@ export async function problemsOf(
   return problems.flat();
 }
 
-async function problemsIn(
-  { program, cluster, env }: Kubectl,
-  { namespace, pod, container, command }: Check & Pick<Connection, "namespace">,
-): Promise<string[]> {
-  const { code, stdout, stderr } = await run({
-    argv: [
-      program,
-      ...cluster,
-      "exec",
-      "--quiet",
-      "--namespace",
-      namespace,
-      pod,
-      "--container",
-      container,
-      "--",
-      ...command,
-    ],
-    env,
-    timeoutMs: TIMEOUT_MS,
-  });
+type PlacedCheck = Check & Pick<Connection, "namespace">;
+
+export function execIn({ program, cluster, env }: Kubectl, { namespace, pod, container, command }: PlacedCheck) {
+  const exec = ["exec", "--quiet", "--namespace", namespace, pod, "--container", container];
+  return run({ argv: [program, ...cluster, ...exec, "--", ...command], env, timeoutMs: TIMEOUT_MS });
+}
+
+async function problemsIn(kubectl: Kubectl, check: PlacedCheck): Promise<string[]> {
+  const { code, stdout, stderr } = await execIn(kubectl, check);
   if (code === 0) return [];
   const problems = nonEmptyLines(stdout);
   if (problems.length > 0) return problems;

@@ -107,7 +107,7 @@ ${embeddedOptions}`,
   search: `Usage: npm run search [-- [--context NAME | --stack NAME | --state NAME] [COMMAND COLLECTION]]
 
 Without a command, prints for each of search.collections its documents, how far it is behind the database, the age of
-Debezium's last heartbeat, and its problems. Exits with 1 if one has a problem, or is more than a minute behind.
+the last heartbeat that reached it, and its problems. Exits with 1 if one has a problem, or is over a minute behind.
 
   rebuild   builds the collection anew while the present one answers, and then switches the alias
   back      switches the alias to the former collection, which is kept for an hour

@@ -9,13 +9,15 @@ import { status } from "../../local/index.ts";
 import { jobReports, jobStores } from "../backups/jobs.ts";
 import { readJobBackups } from "../backups/read.ts";
 import type { FailedProbe } from "../cluster/failed-probes.ts";
+import type { Kubectl } from "../cluster/kubectl.ts";
+import { volumeProblems } from "../cluster/log-volumes.ts";
 import { LostPods } from "../cluster/lost-pods.ts";
 import { nodeReport } from "../cluster/node-reports.ts";
 import { operatedObjectReports } from "../cluster/operated-objects.ts";
 import { type EndpointSlice, operatorReports, type PostgresqlCluster } from "../cluster/operator-reports.ts";
 import { isFine, type Pod, podLines } from "../cluster/pod-lines.ts";
 import { firingAlerts } from "../cluster/prometheus.ts";
-import { problemsOf } from "../cluster/store-checks.ts";
+import { type ChoosePod, problemsOf } from "../cluster/store-checks.ts";
 import { declaredObjects } from "../drift/declared.ts";
 import { driftLines, findDrift } from "../drift/drift.ts";
 import { unreadyWorkloads } from "../drift/workloads.ts";
@@ -130,8 +132,9 @@ function storeChecks(target: Target, api: ClusterApi, { stack }: DeployedStack, 
   const stores = check("store", async () => {
     const connections = connectionsIn(stack.state, target.stack);
     const kubectl = kubectlFor(target);
-    const ask = async (connection: Connection) => problemsOf(await kubectl, connection, choosePod);
-    return joined(await Promise.all(connections.map((connection) => storeReport(target, api, ask, connection))));
+    return joined(
+      await Promise.all(connections.map((connection) => storeReport(target, api, { kubectl, choosePod }, connection))),
+    );
   });
   const declared = declaredObjects(stack.state);
   const hasSearch = declared.some(({ kind, metadata }) => kind === "Deployment" && metadata.name === workers);
@@ -143,20 +146,25 @@ function storeChecks(target: Target, api: ClusterApi, { stack }: DeployedStack, 
 async function storeReport(
   target: Target,
   api: ClusterApi,
-  ask: (connection: Connection) => Promise<string[]>,
+  { kubectl, choosePod }: { readonly kubectl: Promise<Kubectl>; readonly choosePod: ChoosePod },
   connection: Connection,
 ): Promise<Report> {
   const errors: string[] = [];
   const note = (error: unknown) => void errors.push((error as Error).message);
-  const [slices, found = []] = await Promise.all([
-    api.list<EndpointSlice>(endpointSlice, connection.namespace).catch(note),
-    ask(connection).catch(note),
+  const listed = readyPods(api, connection).catch(note);
+  const [ready, ...answers] = await Promise.all([
+    listed,
+    kubectl.then((found) => problemsOf(found, connection, choosePod)).catch(note),
+    Promise.all([kubectl, listed])
+      .then(([found, pods = []]) => volumeProblems(found, connection, pods))
+      .catch(note),
   ]);
+  const found = answers.flatMap((lines) => lines ?? []);
   let state = errors.length > 0 ? "unknown" : "ready";
   if (found.length > 0) state = "failing";
-  if (slices && !hasReadyPod(connection, slices)) state = "no pod";
+  if (ready?.length === 0) state = "no pod";
   const title = `store    ${state.padEnd(10)} ${connection.title}, ${hostAndPort(connection)}`;
-  const details = [...found, ...errors].map((problem) => `         ${commandsFor(target, problem)}`);
+  const details = [...found, ...new Set(errors)].map((problem) => `         ${commandsFor(target, problem)}`);
   return { lines: [title, ...details], isWell: state === "ready" };
 }
 
@@ -208,14 +216,12 @@ async function isClusterRunning({ name, context }: Target): Promise<boolean> {
   return state === "running";
 }
 
-/** Whether a pod behind the connection's Service is ready. */
-function hasReadyPod({ namespace, service }: Connection, slices: readonly EndpointSlice[]): boolean {
-  return slices.some(
-    ({ metadata, endpoints }) =>
-      metadata.namespace === namespace &&
-      metadata.labels?.["kubernetes.io/service-name"] === service &&
-      endpoints?.some(({ conditions }) => conditions?.ready),
-  );
+/** Names of the ready pods behind the connection's Service. */
+async function readyPods(api: ClusterApi, { namespace, service }: Connection): Promise<string[]> {
+  return (await api.list<EndpointSlice>(endpointSlice, namespace))
+    .filter(({ metadata }) => metadata.labels?.["kubernetes.io/service-name"] === service)
+    .flatMap(({ endpoints }) => endpoints ?? [])
+    .flatMap(({ conditions, targetRef }) => (conditions?.ready ? (targetRef?.name ?? "") : []));
 }
 
 /** Jobs of backups, whose failed pods stay for their logs. Their problems are those of `npm run backups`. */

@@ -1,0 +1,18 @@
+import type { KafkaSettings } from "../settings/index.ts";
+import { parseQuantity } from "../settings/quantity.ts";
+import type { LogVolumes } from "../contract/connection.ts";
+
+/** The most bytes that a partition keeps, or 0 if nothing limits it. Kafka deletes only whole segments beyond the retention. */
+export function partitionLimit(kafka: KafkaSettings, config: Readonly<Record<string, string>> = {}): number {
+  const retention = Number(config["retention.bytes"] ?? parseQuantity(kafka.retentionBytes));
+  const segment = Number(config["segment.bytes"] ?? parseQuantity(kafka.segmentBytes));
+  return retention >= 0 && config["cleanup.policy"] !== "compact" ? retention + segment : 0;
+}
+
+export const logVolumes = (kafka: KafkaSettings): LogVolumes => ({
+  bytes: parseQuantity(kafka.storage) ?? 0,
+  partitionLimit: partitionLimit(kafka),
+  ownLimits: Object.entries(kafka.topics)
+    .map(([topic, { config }]) => ({ topic, bytes: partitionLimit(kafka, config) }))
+    .filter(({ bytes }) => bytes !== partitionLimit(kafka)),
+});

@@ -1,0 +1,29 @@
+-- What `npm run status` asks a primary of either implementation, in the application's database: a line for each problem, with
+-- its fix. The variable `declared` has postgresql.storage in bytes, or nothing.
+select format('not owned by the application: %s. Hand over: kubectl exec --namespace nx-persistent service/nx-postgresql-primary'
+         ' -- psql --username=postgres --dbname=%s --command ''select data_layer.hand_over(object) from data_layer.foreign_owned as object''',
+         string_agg(pg_describe_object(classid, objid, 0), ', '), current_database())
+  from data_layer.foreign_owned having count(*) > 0;
+
+-- An image with another C library or ICU sorts text differently than the indexes were built.
+select format('the sort order of %s may have changed with the image: indexes on text can miss rows.'
+         ' See docs/operations.md, "When the sort order has changed"', string_agg(name, ', '))
+  from (
+    select 'collation ' || oid::regcollation as name from pg_collation
+     where case when oid in (select refobjid from pg_depend where refclassid = 'pg_collation'::regclass)
+           then collversion <> pg_collation_actual_version(oid) end
+    union all select 'database ' || quote_ident(datname) from pg_database
+     where datname = current_database() and datcollversion <> pg_database_collation_actual_version(oid)
+  ) having count(*) > 0;
+
+-- A slot's limit protects the server only if that much WAL fits beside the rest. Some volumes are folders of a larger disk.
+\set kibibytes `df -Pk "$PGDATA" | awk 'NR == 2 { print $2 }'`
+select format('the volume (%s) can fill before a slot reaches its limit: databases take %s, transactions being decoded %s, and WAL'
+         ' may take %s. Raise postgresql.storage, or lower postgresql.maxSlotWalKeepSize',
+         pg_size_pretty(volume), pg_size_pretty(databases), pg_size_pretty(spilled), pg_size_pretty(wal))
+  from least(nullif(:'declared', '')::numeric, :kibibytes::numeric * 1024) as volume,
+       (select sum(pg_database_size(oid)) as databases from pg_database),
+       (select coalesce(sum(size), 0) as spilled from pg_replication_slots, pg_ls_replslotdir(slot_name)
+         where slot_type = 'logical' and name ^@ 'xid-'),
+       (select greatest(sum(size), pg_size_bytes(current_setting('max_slot_wal_keep_size'))) as wal from pg_ls_waldir())
+ where databases + spilled + wal > volume;

@@ -1,0 +1,110 @@
+import { readFileSync } from "node:fs";
+import { capture } from "../../components/debezium/capture/pods.ts";
+import { debezium } from "../e2e/support/cdc.ts";
+import { eventually } from "../e2e/support/eventually.ts";
+import { exec } from "../e2e/support/kubernetes.ts";
+import { database, primary, sql } from "../e2e/support/postgresql.ts";
+import { containerProcess, processes } from "../e2e/support/processes.ts";
+import { type Measurement, noneOf, throughput } from "./measure.ts";
+
+const rows = 1_000_000;
+const table = "sale.backfill";
+const topic = `${database}.${table}`;
+const broker = { namespace: "nx-broker", name: "nx-kafka-0" };
+const mebibyte = 2 ** 20;
+
+/** About 330 bytes a row, a third of which is random. */
+const insert = `insert into ${table}
+  select n, n % 5000, now() - n * interval '1.37 s', md5(n::text)::uuid,
+         md5('a' || n) || rpad(' left at the door, paid in cash;', 196, ' as ordered,') || md5('b' || n)
+    from generate_series(1, ${rows}) n`;
+
+const number = async (query: string) => Number(await sql(primary, query));
+const onPrimary = (program: string, ...args: readonly string[]) =>
+  exec(primary, [program, "--username=postgres", `--dbname=${database}`, ...args], { container: "postgresql" });
+const onBroker = async (...command: readonly string[]) =>
+  (await exec(broker, command, { container: "kafka" })).trim().split("\n");
+const sum = (values: readonly number[]) => values.reduce((total, each) => total + each, 0);
+
+/** Bytes beside the limit that stack `local` has for them. */
+const size = (name: string, bytes: number, mebibytes: number): Measurement => ({
+  name: `backfill: ${name}`,
+  measured: `${(bytes / mebibyte).toFixed(0)} MiB`,
+  limit: `${mebibytes} MiB`,
+  ratio: bytes / mebibyte / mebibytes,
+});
+
+/** A million rows in one transaction: how fast Debezium sends their events, and what that takes. */
+export async function backfill(): Promise<Measurement[]> {
+  await sql(
+    primary,
+    `create table ${table} (id bigint primary key, shop int, created timestamptz, ref uuid, note text) with (autovacuum_enabled = off)`,
+  );
+  const start = await sql(primary, "select lsn from pg_create_logical_replication_slot('bare', 'pgoutput')");
+  await onPrimary("psql", `--command=${insert}`);
+  const committedAt = Date.now() / 1000;
+  const end = await sql(primary, "select pg_current_wal_lsn()");
+  const peak = await untilConfirmed(end);
+  const segments = await onBroker("sh", "-c", `stat -c '%Y %s' /var/lib/kafka/data/${topic}-*/*.log`);
+  const column = (index: number) => segments.map((line) => Number(line.split(" ")[index]));
+  const rate = rows / (Math.max(...column(0)) - committedAt);
+  const bare = await bareRate(end);
+  // After a checkpoint, the first change of each page logs all of it.
+  await onPrimary("psql", "--command=checkpoint", `--command=vacuum (freeze) ${table}`);
+  const measurements = [
+    throughput("backfill: Debezium into Kafka vs. pg_recvlogical", rate, 0.1, bare, "events/s"),
+    noneOf("backfill: events missing or repeated", Math.abs((await events()) - rows), rows),
+    size("Debezium's peak memory", await peakMemory(), 1024),
+    size("table and index", await number(`select pg_total_relation_size('${table}')`), 2048),
+    size("WAL of the insert", await number(`select '${end}'::pg_lsn - '${start}'`), 768),
+    size("WAL of insert and vacuum", await number(`select pg_current_wal_lsn() - '${start}'`), 768),
+    size("peak of the primary's volume", peak, 2048),
+    size("topic on each broker", sum(column(1)), 2048),
+  ];
+  await sql(primary, `drop table ${table}`);
+  return measurements;
+}
+
+/** Resolves with the most bytes that database, WAL and decoding have had meanwhile. */
+async function untilConfirmed(position: string): Promise<number> {
+  const query = `select confirmed_flush_lsn >= '${position}', pg_database_size(database) + (select sum(size) from pg_ls_waldir())
+    + (select sum(size) from pg_ls_replslotdir(slot_name)) from pg_replication_slots where slot_name = '${capture.slot}'`;
+  let peak = 0;
+  const isConfirmed = async () => {
+    const [answer, bytes] = (await sql(primary, query)).split("|");
+    peak = Math.max(peak, Number(bytes));
+    return answer === "t";
+  };
+  await eventually(isConfirmed, { timeout: 1200, interval: 5 });
+  return peak;
+}
+
+async function bareRate(end: string): Promise<number> {
+  const options = ["--option=proto_version=1", `--option=publication_names=${capture.publication}`];
+  const started = performance.now();
+  await onPrimary(
+    "pg_recvlogical",
+    "--slot=bare",
+    "--start",
+    "--no-loop",
+    `--endpos=${end}`,
+    "--file=/dev/null",
+    ...options,
+  );
+  const seconds = (performance.now() - started) / 1000;
+  await sql(primary, "select pg_drop_replication_slot('bare')");
+  return rows / seconds;
+}
+
+async function events(): Promise<number> {
+  const tool = ["env", "-u", "KAFKA_LOG4J_OPTS", "KAFKA_HEAP_OPTS=-Xmx128m", "/opt/kafka/bin/kafka-get-offsets.sh"];
+  const ends = await onBroker(...tool, "--bootstrap-server=localhost:29092", `--topic=${topic}`);
+  return sum(ends.map((line) => Number(line.split(":").at(-1))));
+}
+
+async function peakMemory(): Promise<number> {
+  const { name } = (await debezium()).metadata;
+  const shell = await containerProcess({ namespace: "nx-search", name }, "debezium");
+  const java = processes().find(({ parent, name }) => parent === shell.pid && name === "java");
+  return 1024 * Number(/^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${java?.pid}/status`, "utf8"))?.[1]);
+}

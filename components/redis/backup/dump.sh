@@ -12,23 +12,24 @@ node() {
   ask "$mounted_password" -h "$@" </dev/null | tr -d '\r'
 }
 
-# Prints a line for each master with slots: its id, its address, and the addresses of its replicas. Fails if they do not
-# have all slots.
+# shards NODE: prints a line for each master with slots that it sees: its id, its slots, its address, and the addresses of its
+# replicas. Fails if they do not have all slots.
 shards() {
-  node "$HOST" cluster nodes | awk '
+  node "$1" cluster nodes | awk '
     { ip = $2; sub(/:[0-9]*@.*/, "", ip) }
     $3 ~ /fail|noaddr|handshake/ { next }
     $3 ~ /master/ && NF > 8 {
       master[$1] = ip
       for (field = 9; field <= NF; field++) {
         if ($field ~ /^\[/) continue
+        slots[$1] = slots[$1] "," $field
         count = split($field, ends, "-")
         covered += ends[count] - ends[1] + 1
       }
     }
     $3 ~ /slave/ { replicas[$4] = replicas[$4] " " ip }
     END {
-      for (id in master) print id, master[id] replicas[id]
+      for (id in slots) print id, slots[id], master[id] replicas[id]
       exit covered != 16384
     }'
 }
@@ -51,15 +52,18 @@ REDISCLI_AUTH=$(cat "$mounted_password")
 export REDISCLI_AUTH
 # Network policies may open a new pod's connections only after some seconds.
 attempts=0
-until shards >"$BACKUP/shards"; do
+until shards "$HOST" >"$BACKUP/shards"; do
   attempts=$((attempts + 1))
   [ "$attempts" -lt 12 ] || fail "not all slots are served: a backup would not have all keys"
   sleep 5
 done
-while read -r id addresses; do
+while read -r id slots addresses; do
   # shellcheck disable=SC2086 # words of a line
   from=$(preferred $addresses)
   redis-cli -h "$from" -p "$PORT" --rdb "$BACKUP/$id.rdb" </dev/null >&2
+  # Slots move when masters are added, and a replica can be given to another master.
+  shards "$from" | grep -F " $slots " | grep -qwF "$from" ||
+    fail "$from has other slots than when the backup began, or does not answer: the backup might not have all keys"
   checked=$(redis-check-rdb "$BACKUP/$id.rdb") || fail "the file of shard $id is damaged: $checked"
   log "shard $id, from $from: $(echo "$checked" | sed -n 's/.* \([0-9]* keys\) read.*/\1/p')"
 done <"$BACKUP/shards"

@@ -1,5 +1,5 @@
 import type { NodePool, RedisSettings } from "../../settings/index.ts";
-import { redisBytes } from "../../settings/quantity.ts";
+import { parseQuantity, redisBytes } from "../../settings/quantity.ts";
 import { scratch, secretFiles } from "../../kubernetes/pod.ts";
 import type { EnvironmentValue, InitContainerArgs, JobPodArgs } from "../../kubernetes/pod.ts";
 import { scripts, storeContainer, transferPod, uploadContainer, type Transfer } from "../../object-store/transfer.ts";
@@ -66,5 +66,8 @@ export const backupPod = (args: BackupPodArgs): JobPodArgs => ({
 export const restorePod = (args: BackupPodArgs): JobPodArgs => ({
   ...pod(args, redisRestore.pods),
   initContainers: [storeContainer({ ...args, store, folder, mounts, name: "download", env: { FROM: "latest" } })],
-  container: redisContainer("restore", args, { INTO_EXISTING: "false" }),
+  container: redisContainer("restore", args, {
+    INTO_EXISTING: "false",
+    MEMORY_LIMIT: String(parseQuantity(args.settings.resources.limits.memory)),
+  }),
 });

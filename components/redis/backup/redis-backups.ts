@@ -20,7 +20,16 @@ export class RedisBackups extends pulumi.ComponentResource {
         settings: args.settings.backup,
         scripts: {
           ...readFiles(path.join(import.meta.dirname, ".."), ["common.sh"]),
-          ...readFiles(import.meta.dirname, ["dump.sh", "restore.sh", "move-slots.lua"]),
+          ...readFiles(import.meta.dirname, ["dump.sh"]),
+          ...readFiles(path.join(import.meta.dirname, "restore"), [
+            "restore.sh",
+            "room.awk",
+            "keys.lua",
+            "pieces.lua",
+            "measure.lua",
+            "growth.lua",
+            "write.lua",
+          ]),
         },
         backup: { name: backupName, pod: (login) => backupPod({ ...args, login }) },
         restore: { name: restoreName, pod: (login) => restorePod({ ...args, login }) },

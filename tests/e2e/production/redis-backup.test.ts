@@ -1,4 +1,5 @@
 import { kubectl } from "../support/kubernetes.ts";
+import { launch } from "../support/launcher.ts";
 import { loseVolumesByForce, volumesReplaced } from "../support/lost-volumes.ts";
 import { redisCli, redisClient, redisPod, redisPods, removeRedisClient, startRedisClient } from "../support/redis.ts";
 import { pulumi } from "../support/stack.ts";
@@ -68,4 +69,53 @@ test("into a cluster with keys, a second step replaces those of the backup and k
   await cli("set", "another", "stays");
   expect(await restore("redis", "--into-existing")).toMatchObject({ code: 0 });
   expect([await cli("hget", hash, "field"), await cli("get", "another")]).toEqual(["value", "stays"]);
+});
+
+describe("a backup of masters at 80 % of maxmemory, with a list of 60 MiB,", () => {
+  const flush = () =>
+    launch([
+      "connect",
+      "redis",
+      "--",
+      "--cluster",
+      "call",
+      "127.0.0.1:6379",
+      "flushall",
+      "async",
+      "--cluster-only-masters",
+    ]);
+  const state = async () => ({
+    keys: await redisClient("size"),
+    list: [await cli("llen", "queue:13"), await cli("lindex", "queue:13", "0"), await cli("lindex", "queue:13", "-1")],
+    restarts: (await redisPods()).map(({ status }) =>
+      status.containerStatuses?.map(({ restartCount }) => restartCount),
+    ),
+  });
+  let before: Awaited<ReturnType<typeof state>>;
+
+  async function expectRestored(into: string, ...options: string[]): Promise<void> {
+    const start = performance.now();
+    const { code, stdout } = await restore("redis", ...options);
+    const seconds = Math.round((performance.now() - start) / 1000);
+    expect(stdout).toContain("Restored.");
+    expect([code, await state()]).toEqual([0, before]);
+    process.stderr.write(`Redis: restored ${before.keys} keys into the ${into} cluster in ${seconds} s\n`);
+  }
+
+  beforeAll(async () => {
+    await redisClient("crowd");
+    await backUp(cronJob, "backup-large", "Complete");
+    before = await state();
+  });
+  afterAll(flush);
+
+  test("is restored into the full cluster", async () => {
+    await cli("lpop", "queue:13");
+    await expectRestored("full", "--into-existing");
+  });
+
+  test("is restored into the emptied cluster", async () => {
+    await flush();
+    await expectRestored("empty");
+  });
 });

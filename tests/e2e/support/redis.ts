@@ -86,7 +86,7 @@ export const removeRedisClient = (): Promise<void> => client.remove();
 
 /** Runs a command of redis-client.mjs to completion and returns its output. */
 export async function redisClient(...args: string[]): Promise<string> {
-  return (await client.run(args, { timeout: 180 })).trim();
+  return (await client.run(args, { timeout: 600 })).trim();
 }
 
 /** The numbers of a writer's keys that are missing, comma-separated. */

@@ -79,6 +79,12 @@ export class RedisNodes {
     else writeFileSync(file, text);
   }
 
+  /** Runs shell code before each call of a program, until the returned function is called. */
+  intercept(program: string, code: string): () => void {
+    this.#command(program, `${code}; exec "$(PATH=\${PATH#*:}; command -v ${program})" "$@"`);
+    return () => rmSync(path.join(this.#folder, "bin", program));
+  }
+
   #command(name: string, script: string): void {
     const file = path.join(this.#folder, "bin", name);
     writeFileSync(file, `#!/bin/sh\n${script}\n`);
@@ -103,6 +109,7 @@ export class RedisNodes {
       HOST: this.address(n),
       BACKUP: path.join(this.#folder, "backup"),
       INTO_EXISTING: "false",
+      MEMORY_LIMIT: String(128 * 2 ** 20),
       REDISCLI_AUTH: password,
     };
   }
@@ -139,6 +146,8 @@ export class RedisNodes {
           // Shorter than in a pod, and longer than the pauses of a busy machine.
           "--cluster-node-timeout",
           "2000",
+          "--enable-debug-command",
+          "yes",
         ],
         { env: environment, stdio: "ignore", detached: true },
       );
@@ -172,6 +181,19 @@ export class RedisNodes {
   /** Runs a script of the component as that node, or as a Job. */
   async script(n: number, name: string, variables: NodeJS.ProcessEnv = {}): Promise<CommandResult> {
     return this.#run(n, ["sh", path.join(this.#scripts, name)], variables);
+  }
+
+  /** Starts a script as a Job, and returns a function that kills all of its processes. */
+  startJob(name: string, variables: NodeJS.ProcessEnv): () => Promise<unknown> {
+    const env = { ...this.#environment(0), ...variables };
+    const job = spawn("sh", [path.join(this.#scripts, name)], { env, stdio: "ignore", detached: true });
+    const { pid } = job;
+    if (pid === undefined) throw new Error(`${name} did not start`);
+    this.#groups.push(pid);
+    return async () => {
+      process.kill(-pid, "SIGKILL");
+      return once(job, "exit");
+    };
   }
 
   async cli(n: number, ...command: readonly string[]): Promise<string> {

@@ -19,8 +19,15 @@ resolved() {
   wait
 }
 
+# No answer would look like a cluster that has lost all slots.
+if ! info=$(myself -e cluster info 2>&1) || ! view=$(myself -e cluster nodes 2>&1); then
+  echo "$POD_NAME does not tell the state of the cluster: $(echo "${view-$info}" | grep -m 1 . || echo no answer)." \
+    "See why: kubectl logs --namespace nx-broker $POD_NAME --container redis --tail 20"
+  exit 1
+fi
+
 {
   resolved
-  myself cluster info | tr -d '\r' | sed 's/:/ /; s/^/info /'
-  myself cluster nodes | sed 's/^/view /'
+  echo "$info" | tr -d '\r' | sed 's/:/ /; s/^/info /'
+  echo "$view" | sed 's/^/view /'
 } | awk -v masters="$(cat "$scripts/masters")" -v replicas="$(cat "$scripts/replicas-per-master")" -f "$scripts/check.awk"

@@ -9,3 +9,8 @@ set -eu
 steps=$(plan lost=1)
 case $steps in refuse*) fail "${steps#refuse }" ;; esac
 carry_out "$steps"
+# An order without an answer does not fail.
+for number in $(echo "$steps" | cut -d ' ' -f 2); do
+  host=$(numbered "$number")
+  [ "$(node "$(address "$host")" role | head -n 1)" = master ] || fail "$host has not taken over. Repeat the command"
+done

@@ -21,7 +21,7 @@ repoint_peers() {
   [ -s "$conf" ] || return 0
   now=$(awk '{ split($2, at, ","); if (at[2] != "") print at[2] }' "$conf" |
     while read -r host; do echo "$host=$(address "$host")"; done | tr '\n' ' ')
-  awk -v now="$now" -v port="$PORT" '
+  repointed=$(awk -v now="$now" -v port="$PORT" '
     BEGIN {
       count = split(now, pairs, " ")
       for (i = 1; i <= count; i++) if (split(pairs[i], pair, "=") == 2 && pair[2] != "") ip[pair[1]] = pair[2]
@@ -34,7 +34,8 @@ repoint_peers() {
         sub(/,noaddr/, "", $3)
       }
       print
-    }' "$conf" | dd of="$conf.new" conv=fsync 2>/dev/null
+    }' "$conf")
+  said=$(printf '%s\n' "$repointed" | dd of="$conf.new" conv=fsync 2>&1) || fail "nodes.conf cannot be written: $said"
   mv "$conf.new" "$conf"
 }
 

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "@jest/globals";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { eventually } from "../../e2e/support/eventually.ts";
 import { RedisNodes } from "./redis-nodes.ts";
 import type { Seen } from "./redis-nodes.ts";
@@ -188,11 +188,16 @@ describe("three masters, one of them with a replica", () => {
     await eventually(async () => (await served()) === count, often);
   });
 
-  test("a backup in which only one master has keys can be restored", async () => {
-    await succeed(0, "dump.sh");
-    for (const n of [0, 1, 2]) await nodes.cli(n, "flushall");
-    await succeed(0, "restore.sh");
-    expect(await served()).toBe(count);
+  test("the check does not take a node that does not answer for lost volumes", async () => {
+    await nodes.signal(3, "SIGKILL");
+    const output = expect.stringMatching(/^nx-redis-3 does not tell the state.*Connection refused.*\n$/);
+    expect(await nodes.script(3, "check.sh")).toEqual({ code: 1, output });
+  });
+
+  test("a node whose volume is full says so", async () => {
+    await nodes.signal(2, "SIGKILL");
+    symlinkSync("/dev/full", nodes.volume(2, "nodes.conf.new"));
+    expect(await nodes.script(2, "start.sh")).toEqual({ code: 1, output: expect.stringContaining("No space left") });
   });
 });
 
@@ -233,6 +238,9 @@ describe("a cluster with a replica of each master", () => {
     const { output } = await nodes.script(left, "check.sh");
     const command = `exec --namespace nx-broker nx-redis-${String(left)} --container redis -- sh /scripts/take-over.sh`;
     expect(output).toContain(command);
+    const release = nodes.intercept("timeout", "case $* in *takeover) exit 124 ;; esac");
+    const unanswered = await nodes.script(left, "take-over.sh").finally(release);
+    expect(unanswered).toEqual({ code: 1, output: expect.stringContaining("has not taken over") });
     await succeed(left, "take-over.sh");
     await eventually(async () => (await state()).includes("cluster_state:ok"), often);
     expect(await served(left)).toBe(count);

@@ -28,5 +28,6 @@ await superuser
 await app
 # The watchdog reads the state of replication with this role, which can copy all data anyway.
 as superuser psql --no-psqlrc --quiet --command='grant pg_read_all_stats to streaming_replica'
+# One transaction: ownership.sql drops its trigger first, while the application runs.
 echo 'alter role :"app" createdb' | as superuser psql --no-psqlrc --quiet --tuples-only --output=/dev/null --set=ON_ERROR_STOP=1 \
-  --set=app="$(cat "$CREDENTIALS/app/username")" --file=- --file="$here/ownership.sql"
+  --single-transaction --set=app="$(cat "$CREDENTIALS/app/username")" --file=- --file="$here/ownership.sql"

@@ -47,7 +47,7 @@ if is_other_database "$identity"; then
   log "the primary has another database than this server"
   exit 1
 fi
-reason=$(divergence "$identity")
+reason=$(divergence "$identity") || exit 0
 if [ -z "$reason" ]; then
   kept_from=$(slot_position) || exit 0
   [ -n "$kept_from" ] || { log "the replication slot is gone"; exit 1; }

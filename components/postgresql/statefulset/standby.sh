@@ -80,7 +80,8 @@ limits_of_primary() {
   done
 }
 
-# divergence IDENTITY: prints why this copy of the primary's database can never follow it, or nothing.
+# divergence IDENTITY: prints why this copy of the primary's database can never follow it, or nothing. Fails if the primary
+# stops answering.
 divergence() {
   identity=$1
   own_timeline=$(control "Min recovery ending loc's timeline")
@@ -93,7 +94,8 @@ divergence() {
     echo "it is on timeline $own_timeline and the primary still on $timeline"
   elif [ "$timeline" -gt "$own_timeline" ]; then
     # A line of the timeline history: TIMELINE<tab>LSN of the switch<tab>reason.
-    left_at=$(primary "TIMELINE_HISTORY $timeline" | sed 's/^[^|]*|//' | awk -v own="$own_timeline" '$1 == own { print $2 }')
+    history=$(primary "TIMELINE_HISTORY $timeline") || return
+    left_at=$(printf '%s\n' "$history" | sed 's/^[^|]*|//' | awk -v own="$own_timeline" '$1 == own { print $2 }')
     # The checkpoint's LSN is the start of a former primary's last record; its WAL ends after that.
     [ "$(control 'Database cluster state')" = "shut down" ] && last_record=1 || last_record=0
     if [ -z "$left_at" ] || [ $(($(position "$own_end") + last_record)) -gt "$(position "$left_at")" ]; then

@@ -142,6 +142,13 @@ describe("a change of roles", () => {
     expect(isAlive(second)).toBe(true);
   });
 
+  test("does not take a copy for diverged when the primary is lost before it sends its history", () => {
+    const onLaterTimeline = `. "$0"; PRIMARY_HOST=${second.volume}; divergence '1|99|0/0'`;
+    const { code, output } = second.run("sh", "-euc", onLaterTimeline, path.join(scripts, "standby.sh"));
+    expect(output).not.toContain("left timeline");
+    expect(code).toBe(2);
+  });
+
   test("refuses a copy that is marked as unusable", async () => {
     await second.stop();
     const note = path.join(second.volume, ".clone-wanted");

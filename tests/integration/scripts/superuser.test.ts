@@ -120,6 +120,17 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     expect([...new Set(log.match(/(?<=TRAPPED by ).*/g))]).toEqual([]);
   });
 
+  test("keeps handing new objects over after an init Job that failed halfway", () => {
+    const { primary } = pair;
+    primary.sql("create role streaming_replica");
+    primary.sql("alter view data_layer.foreign_owned rename namespace to other");
+    const { output } = connected([], "sh", path.join(operated, "init.sh"));
+    primary.sql("alter view data_layer.foreign_owned rename other to namespace");
+    expect(output).toContain("cannot change name of view column");
+    primary.sql("create table sale.later ()");
+    expect(primary.sql("select tableowner from pg_tables where tablename = 'later'")).toBe(application);
+  });
+
   test("has no function of a superuser that finds other names than PostgreSQL's own", () => {
     const { primary } = pair;
     const functions = (having: string, from: string) =>

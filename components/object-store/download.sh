@@ -19,6 +19,8 @@ echo "$names" | grep -qx -- "$name" ||
   fail "there is no backup $name. The newest are: $(echo "$names" | head -n 10 | tr '\n' ' ')"
 mkdir -p "$BACKUP"
 rm -rf "${BACKUP:?}"/*
+# Typesense starts again on this volume, which half a backup may have filled.
+trap '[ $? = 0 ] || rm -rf "${BACKUP:?}"/*' EXIT
 rclone copy "store:$DIRECTORY/$name/" "$BACKUP"
 cd "$BACKUP"
 sha256sum -c SHA256SUMS >/dev/null || fail "the backup $name is damaged: a checksum differs"

@@ -8,6 +8,11 @@
 # BACKUP     folder of the copy
 set -eu
 
+incomplete() {
+  echo "ERROR: the snapshot lacks $1. Another backup may have deleted it: run one at a time" >&2
+  exit 1
+}
+
 RCLONE_CONFIG_NODE_URL="http://$(cat "$CHOSEN"):$SNAPSHOTS"
 RCLONE_CONFIG_NODE_PASS=$(printf %s "$PASSWORD" | rclone obscure -)
 export RCLONE_CONFIG_NODE_URL RCLONE_CONFIG_NODE_PASS
@@ -18,6 +23,12 @@ rclone copy "node:$NAME" "$BACKUP" || copied=$?
 rclone purge "node:$NAME" || echo "WARNING: the snapshot stays on the node's volume until the next backup" >&2
 [ "$copied" -eq 0 ] || exit "$copied"
 cd "$BACKUP"
+# A backup that starts deletes the snapshots of all others, and rclone copies what is left. Raft lists a snapshot's files.
+for each in state/snapshot/snapshot_*; do newest=$each; done
+listed=$(tr -c 'A-Za-z0-9_./-' '\n' <"$newest/__raft_snapshot_meta" | grep -oE '(analytics_)?db_snapshot/.+') || incomplete "its list of files"
+for file in $listed; do
+  [ -e "$newest/$file" ] || incomplete "$file"
+done
 sums=$(find . -type f -exec sha256sum {} +)
 echo "$sums" >SHA256SUMS
 echo "$(wc -l <SHA256SUMS) files, $(du -sh . | cut -f 1)"

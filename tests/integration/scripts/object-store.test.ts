@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from "@jest/globals";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";
 import { ObjectStore } from "./object-store.ts";
@@ -84,6 +84,17 @@ test("backups are restored by their names, and the newest one without a name", a
     code: 1,
     output: expect.stringContaining("there is no backup 20200101T000000Z. The newest are: 20300102T030000Z") as unknown,
   });
+});
+
+test("a download that fails leaves nothing on the volume", async () => {
+  await store.start();
+  await store.add(old, "whole");
+  await store.put(`${old}/file`, "damaged");
+  expect(await store.script("download.sh", { FROM: old })).toEqual({
+    code: 1,
+    output: expect.stringContaining("is damaged"),
+  });
+  expect(readdirSync(store.path("backup"))).toEqual([]);
 });
 
 test("a bucket that encrypts with KMS by default, and so has no MD5 sums as ETags, takes and returns a backup", async () => {

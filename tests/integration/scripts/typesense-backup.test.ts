@@ -25,6 +25,13 @@ test("a node that hangs is passed over, and what failed backups left on the next
   expect(nodes.copies(1)).toEqual([]);
 });
 
+test.each(["CURRENT", "__raft_snapshot_meta"])("a snapshot that has lost its file %s is no backup", async (file) => {
+  await nodes.start(0);
+  expect(await nodes.script("bash", "snapshot.sh", 0)).toMatchObject({ code: 0 });
+  nodes.lose(0, file);
+  expect(await nodes.script("sh", "fetch.sh")).toEqual({ code: 1, output: expect.stringContaining("snapshot lacks") });
+});
+
 describe("with the answers of Typesense 27.1", () => {
   type Answer = readonly [status: number, body: string];
   const written: Answer = [201, '{"success":true}'];

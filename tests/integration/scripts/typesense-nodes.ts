@@ -47,6 +47,12 @@ export class TypesenseNodes {
     mkdirSync(path.join(this.#snapshots(n), name, "state"), { recursive: true });
   }
 
+  /** Deletes the files of that name from a node's snapshots. */
+  lose(n: number, name: string): void {
+    for (const entry of readdirSync(this.#snapshots(n), { recursive: true, withFileTypes: true }))
+      if (entry.name === name) rmSync(path.join(entry.parentPath, name));
+  }
+
   /** The files of the backup that was fetched. */
   fetched(): readonly string[] {
     return readdirSync(this.#copy);

@@ -17,6 +17,7 @@ import { defaultTarget } from "./pulumi/layers.ts";
 import { addMonitoring } from "./pulumi/monitoring.ts";
 import { chooseNodes } from "./pulumi/nodes.ts";
 import type { Target } from "./pulumi/target.ts";
+import { exitAfter } from "./terminal/exit.ts";
 import { Interrupted } from "./terminal/interrupts.ts";
 import { requireOptionsFromNpm } from "./terminal/option-values.ts";
 import { print, printError } from "./terminal/print.ts";
@@ -69,21 +70,22 @@ async function main(command: string, args: readonly string[]): Promise<number> {
 }
 
 const [command = "", ...args] = process.argv.slice(2);
-try {
-  // Exit explicitly: builds that run in parallel with a failed phase cannot be cancelled.
-  process.exit(await main(command, args));
-} catch (error) {
-  if (error instanceof UsageError) {
-    printError(error.message);
-    process.exit(2);
+await exitAfter(async () => {
+  try {
+    return await main(command, args);
+  } catch (error) {
+    if (error instanceof UsageError) {
+      printError(error.message);
+      return 2;
+    }
+    if (error instanceof Interrupted) {
+      printError(
+        `Interrupted. Rerun ${["npm start", ...(args.length === 0 ? [] : ["--", ...args.map(shellWord)])].join(" ")} to resume.`,
+      );
+      return 130;
+    }
+    if (!wasShown(error)) printError(error instanceof Error ? error.message : inspect(error));
+    if (command === "start") printError("Failed. Fix the cause and rerun; it resumes here.");
+    return 1;
   }
-  if (error instanceof Interrupted) {
-    printError(
-      `Interrupted. Rerun ${["npm start", ...(args.length === 0 ? [] : ["--", ...args.map(shellWord)])].join(" ")} to resume.`,
-    );
-    process.exit(130);
-  }
-  if (!wasShown(error)) printError(error instanceof Error ? error.message : inspect(error));
-  if (command === "start") printError("Failed. Fix the cause and rerun; it resumes here.");
-  process.exit(1);
-}
+});

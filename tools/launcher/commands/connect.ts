@@ -78,15 +78,21 @@ async function sendRequests(kubectl: Kubectl, connection: Connection, args: read
   }
 }
 
-async function forwardUntilInterrupted(kubectl: Kubectl, connection: Connection): Promise<number> {
+/** Exit code 1 if the forwarding ends by itself, as it does with its pod. */
+export async function forwardUntilInterrupted(kubectl: Kubectl, connection: Connection): Promise<number> {
   const { credential } = connection;
   const username = credential?.keys.username && (await loginOf(kubectl, credential)).username;
   const forwarded = await forward(kubectl, connection);
-  for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => forwarded.stop());
+  let code = 1;
+  const stop = () => {
+    code = 0;
+    forwarded.stop();
+  };
+  for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, stop);
   print(connectionDetails(connection, forwarded.port, username));
   const stderr = await forwarded.ended;
   if (stderr !== "") printError(stderr);
-  return 0;
+  return code;
 }
 
 /** What a client needs to connect to the forwarded port. */

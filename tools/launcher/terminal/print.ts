@@ -16,5 +16,6 @@ export const displayed = (message: string): string => printable(isPackage ? forP
 export const print = (message: string): void => console.log(displayed(message));
 export const printError = (message: string): void => console.error(displayed(message));
 
-/** Prints a store's data, in which "npm start" is not a command of ours. */
-export const printData = (data: string): void => console.log(printable(data));
+/** Prints a store's data, in which "npm start" is not a command of ours. Only a terminal gets it escaped. */
+export const printData = (data: string): Promise<unknown> =>
+  new Promise((resolve) => process.stdout.write(process.stdout.isTTY ? printable(data) : data, resolve));

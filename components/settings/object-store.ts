@@ -55,11 +55,13 @@ const credentials = z
   })
   .superRefine((given, context) => {
     const { secret, accessKeyId, secretAccessKey, inheritFromIAMRole = false } = given;
-    if (inheritFromIAMRole && [secret, accessKeyId, secretAccessKey].some((each) => each !== undefined)) {
+    // The role is the later choice: production's file names a Secret from the start.
+    for (const key of ["secret", "accessKeyId", "secretAccessKey"] as const) {
+      if (!inheritFromIAMRole || given[key] === undefined) continue;
       context.addIssue({
         code: "custom",
-        path: ["inheritFromIAMRole"],
-        message: "is set together with a Secret or keys: set one of them",
+        path: [key],
+        message: "is set together with inheritFromIAMRole: set one of them",
         params: { remove: true },
       });
     }

@@ -13,7 +13,7 @@ test("preview refuses to scale one node to three, and the documented procedure d
   const commands = recipe("typesense.md", "Run several Typesense nodes");
   expect(commands.slice(2)).toEqual([
     expect.stringMatching(/config set --path bana-data-layer:typesense\.replicas 3$/),
-    expect.stringMatching(/up --refresh$/),
+    expect.stringMatching(/up --refresh --run-program$/),
   ]);
   for (const command of commands.slice(0, 2)) await succeed("sh", ["-euc", command], { timeout: 120 });
   await configure("typesense.replicas", "3");

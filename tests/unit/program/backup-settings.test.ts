@@ -82,7 +82,11 @@ describe("refused, with the fix", () => {
     ],
     ["a path with a slash at its end", store({ path: "a/" }), "no `/` at its beginning or end"],
     ["a Secret and keys", store({ credentials: { secret: "a", accessKeyId: "b" } }), "not both. Remove it with"],
-    ["a role and a Secret", store({ credentials: { secret: "a", inheritFromIAMRole: true } }), "set one of them"],
+    [
+      "a role and a Secret",
+      store({ credentials: { secret: "a", inheritFromIAMRole: true } }),
+      "config rm --path layer:objectStore.credentials.secret",
+    ],
     ["a proxy without scheme", store({ httpProxy: "proxy:3128" }), "such as http://proxy.example.com:3128"],
     [
       "half a login",

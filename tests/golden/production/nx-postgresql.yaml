@@ -158,7 +158,7 @@ ConfigMap nx-persistent/nx-pgbouncer (in staging only): null
 ConfigMap nx-persistent/nx-postgresql-init (not in staging):
   apiVersion: v1
   data:
-    init.sh: components/postgresql/cloudnative-pg/init.sh 5a72f4823034
+    init.sh: components/postgresql/cloudnative-pg/init.sh a2d8a82cc8ed
     ownership.sql: components/postgresql/ownership.sql 8e4306bdda7d
   kind: ConfigMap
   metadata:
@@ -169,7 +169,7 @@ ConfigMap nx-persistent/nx-postgresql-init (not in staging):
     namespace: nx-persistent
 ConfigMap nx-persistent/nx-postgresql-scripts:
   data.alive-replica.sh:
-    staging: components/postgresql/statefulset/alive-replica.sh 27939a5d74f1
+    staging: components/postgresql/statefulset/alive-replica.sh 1529f9181d92
   data.alive.sh:
     staging: components/postgresql/statefulset/alive.sh 26272bf74fb3
   data.bootstrap.sql:
@@ -192,7 +192,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.promote.sh:
     staging: components/postgresql/statefulset/promote.sh 2176d7f5c9b5
   data.standby.sh:
-    staging: components/postgresql/statefulset/standby.sh 5b993e13af3e
+    staging: components/postgresql/statefulset/standby.sh dd352fef8b26
   data.start-primary.sh:
     staging: components/postgresql/statefulset/start-primary.sh 3114799fa148
   data.start-replica.sh:
@@ -470,7 +470,7 @@ Job nx-persistent/nx-postgresql-init (not in staging):
         annotations:
           checksum/app: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
           checksum/cluster: nx-postgresql
-          checksum/files: 385cc55b91090aa2c10639139c12378916d0f1bf7d83bed54b78ff550b2bb554
+          checksum/files: e783b123297b8b860f0cec38d82d7b9f06e9d2f098e24f10e14b097d3dfc9ec6
           checksum/superuser: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -18,12 +18,17 @@ ConfigMap nx-broker/nx-redis-backup (not in staging):
   apiVersion: v1
   data:
     common.sh: components/redis/common.sh 6b5c46e658a9
-    download.sh: components/object-store/download.sh 545d228401b3
-    dump.sh: components/redis/backup/dump.sh a647282c22c4
+    download.sh: components/object-store/download.sh 54cb33665a51
+    dump.sh: components/redis/backup/dump.sh bfe992f960a0
+    growth.lua: components/redis/backup/restore/growth.lua 066435cf4a63
+    keys.lua: components/redis/backup/restore/keys.lua 7adffdd93798
     list.sh: components/object-store/list.sh 420ccd413642
-    move-slots.lua: components/redis/backup/move-slots.lua 5b7b4ab93f4b
-    restore.sh: components/redis/backup/restore.sh 615d37c80897
+    measure.lua: components/redis/backup/restore/measure.lua 9cd07603d678
+    pieces.lua: components/redis/backup/restore/pieces.lua 9df2f7635ed0
+    restore.sh: components/redis/backup/restore/restore.sh 57cf0ee29f84
+    room.awk: components/redis/backup/restore/room.awk 22e748942b03
     upload.sh: components/object-store/upload.sh 474fcd648b24
+    write.lua: components/redis/backup/restore/write.lua 889af9ed0e63
   kind: ConfigMap
   metadata:
     labels:
@@ -245,6 +250,8 @@ CronJob nx-broker/nx-redis-restore (not in staging):
                     value: /backup
                   - name: INTO_EXISTING
                     value: "false"
+                  - name: MEMORY_LIMIT
+                    value: "536870912"
                 image: redis:7-alpine
                 name: restore
                 resources:

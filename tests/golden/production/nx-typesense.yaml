@@ -21,8 +21,8 @@ ConfigMap nx-search/nx-typesense (not in staging):
 ConfigMap nx-search/nx-typesense-backup (not in staging):
   apiVersion: v1
   data:
-    download.sh: components/object-store/download.sh 545d228401b3
-    fetch.sh: components/typesense/backup/fetch.sh ab1c2bc182cd
+    download.sh: components/object-store/download.sh 54cb33665a51
+    fetch.sh: components/typesense/backup/fetch.sh de156693ec14
     list.sh: components/object-store/list.sh 420ccd413642
     request.sh: components/typesense/backup/request.sh 63e1794c83bb
     restore.sh: components/typesense/backup/restore.sh b14bf029c280

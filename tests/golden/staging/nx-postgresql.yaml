@@ -79,7 +79,7 @@ ConfigMap nx-persistent/nx-pgbouncer:
 ConfigMap nx-persistent/nx-postgresql-scripts:
   apiVersion: v1
   data:
-    alive-replica.sh: components/postgresql/statefulset/alive-replica.sh 27939a5d74f1
+    alive-replica.sh: components/postgresql/statefulset/alive-replica.sh 1529f9181d92
     alive.sh: components/postgresql/statefulset/alive.sh 26272bf74fb3
     bootstrap.sql: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
     check.sh: components/postgresql/statefulset/check.sh 6040dbee83a0
@@ -90,7 +90,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     pg_hba.conf: components/postgresql/statefulset/pg_hba.conf b62233d4fa9e
     prepare-replica.sh: components/postgresql/statefulset/prepare-replica.sh 58eaa8a1256e
     promote.sh: components/postgresql/statefulset/promote.sh 2176d7f5c9b5
-    standby.sh: components/postgresql/statefulset/standby.sh 5b993e13af3e
+    standby.sh: components/postgresql/statefulset/standby.sh dd352fef8b26
     start-primary.sh: components/postgresql/statefulset/start-primary.sh 3114799fa148
     start-replica.sh: components/postgresql/statefulset/start-replica.sh c0c83b8e8680
     stop.sh: components/postgresql/statefulset/stop.sh 65d9bd731064
@@ -899,7 +899,7 @@ StatefulSet nx-persistent/nx-postgresql-replica:
     template:
       metadata:
         annotations:
-          checksum/files: 3b0ec7044a49d221f91081f0c5c43c76551eed67f235ff33d4cd9ed993b32b1f
+          checksum/files: 8db805892a6e5a72fd4aba0c233b65e2554fa383d646cd03ae421d43239fb15a
           checksum/repl-user: 59982f57b0ac60b36b9231a5a714b71bf8c557660a70ade153e5d18b006e3ccf
         labels:
           app.kubernetes.io/component: replica

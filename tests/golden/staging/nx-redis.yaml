@@ -3,7 +3,7 @@ ConfigMap nx-broker/nx-redis:
   data:
     alive.sh: components/redis/node/alive.sh 6118c7b323ff
     check.awk: components/redis/admin/check.awk 67f3f7473d94
-    check.sh: components/redis/admin/check.sh 371061e4407f
+    check.sh: components/redis/admin/check.sh 9ab7b5901be7
     cluster-init.sh: components/redis/job/cluster-init.sh 7958a2b17c0b
     cluster.sh: components/redis/plan/cluster.sh c295d22fbdf2
     common.sh: components/redis/common.sh 6b5c46e658a9
@@ -22,9 +22,9 @@ ConfigMap nx-broker/nx-redis:
     replicas-per-master: |
       0
     spread.sh: components/redis/node/spread.sh 2b864e9ef928
-    start.sh: components/redis/node/start.sh 9f238e39ac95
+    start.sh: components/redis/node/start.sh 8cc451177d2c
     stop.sh: components/redis/node/stop.sh dbfb47d262c0
-    take-over.sh: components/redis/admin/take-over.sh 5cf593ae55c8
+    take-over.sh: components/redis/admin/take-over.sh c92780175478
     tend.awk: components/redis/node/tend.awk ac6dcce0b818
     tend.sh: components/redis/node/tend.sh e272e0a460a3
   kind: ConfigMap
@@ -286,7 +286,7 @@ StatefulSet nx-broker/nx-redis:
     template:
       metadata:
         annotations:
-          checksum/files: e6ae9bbb4bc390183361da131b2a3643cbfa3f6a99ad6e24a9dfe555bdb18741
+          checksum/files: 9f07b12002991428e20961a153a5ed3ace7ed7a08c105ce10de9940ce0ca5faa
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: redis

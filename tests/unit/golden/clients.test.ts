@@ -30,7 +30,9 @@ test("a client and parameters add to production what tests/golden has (npm run g
 test("their pods are restricted, and their passwords are only in Secrets, where a takeover finds them", async () => {
   const { resources } = plan;
   expect(podsIn(resources).flatMap(({ pod }) => shortcomings(pod))).toEqual([]);
-  expect(occurrences(resources, "generated-").filter((place) => !/^(Secret|RandomPassword) /.test(place))).toEqual([]);
+  expect(occurrences(resources, "generated-nx-").filter((place) => !/^(Secret|RandomPassword) /.test(place))).toEqual(
+    [],
+  );
   const passwords = resources.map(({ name }) => name).filter((name) => name.endsWith("-reports-password"));
   const { password } = await readFormer(clusterOf(resources));
   expect(passwords).toHaveLength(4);

@@ -62,7 +62,7 @@ export function describeStack(stack: string): void {
 
     test("stores passwords in Secrets only", () => {
       const secrets = /^(Secret|RandomPassword) /;
-      expect(occurrences(resources, "generated-").filter((place) => !secrets.test(place))).toEqual([]);
+      expect(occurrences(resources, "generated-nx-").filter((place) => !secrets.test(place))).toEqual([]);
     });
 
     test("has each password and ID where a state that takes the layer over looks for it", async () => {

@@ -1,4 +1,4 @@
-export type { BaselineEntry } from "./crossguard/baseline.ts";
+export type { BaselineEntry } from "./baseline/entry.ts";
 export type { Exemption } from "./crossguard/exemption.ts";
 export type { NamespaceSettings, Settings, ViolationLevel } from "./crossguard/settings.ts";
 export type { NetworkSettings } from "./network/rule.ts";

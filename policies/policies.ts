@@ -3,6 +3,8 @@ import { exemptionsPolicy } from "./crossguard/exemptions.ts";
 import type { PackPolicy } from "./crossguard/policy.ts";
 import { SharedExemptions, type SharedSettings } from "./crossguard/shared-exemptions.ts";
 import type { Settings } from "./crossguard/settings.ts";
+import type { Resource } from "./kubernetes/objects.ts";
+import { watchSecrets } from "./kubernetes/secrets.ts";
 import { network } from "./network/policy.ts";
 import type { NetworkSettings } from "./network/rule.ts";
 import { podSecurityNamespace, type PodSecurityNamespaceSettings } from "./pod-security/namespace-policy.ts";
@@ -64,7 +66,23 @@ export class KubernetesPolicies {
 export function packPolicies(): PackPolicy[] {
   const shared = new SharedExemptions();
   const policies = makers.map((make) => make(shared));
-  return [...policies, exemptionsPolicy(shared, controlsOf(policies))];
+  return [...policies, exemptionsPolicy(shared, controlsOf(policies))].map((policy) => observed(policy, shared));
+}
+
+/** Prepares each run of a policy: its findings need the generated names and the secrets of its resources. */
+function observed(policy: PackPolicy, shared: SharedExemptions): PackPolicy {
+  const { validateResource, validateStack, remediateResource } = policy;
+  const on = <T>(resources: readonly Resource[], run: () => T): T => {
+    shared.observe(resources);
+    watchSecrets(resources);
+    return run();
+  };
+  return {
+    ...policy,
+    ...(validateResource && { validateResource: (args, report) => on([args], () => validateResource(args, report)) }),
+    ...(validateStack && { validateStack: (args, report) => on(args.resources, () => validateStack(args, report)) }),
+    ...(remediateResource && { remediateResource: (args) => on([args], () => remediateResource(args)) }),
+  };
 }
 
 /** The names of policies and of their controls. */

@@ -2,7 +2,9 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { recordsVariable, type FindingRecord, type UsageRecord } from "../crossguard/records.ts";
+import { packName, recordsVariable, type FindingRecord, type UsageRecord } from "../crossguard/records.ts";
+import type { Options } from "./options.ts";
+import { readState } from "./state.ts";
 
 export interface ReportedFinding extends FindingRecord {
   readonly policy: string;
@@ -16,64 +18,124 @@ export interface Analysis extends Omit<UsageRecord, "type"> {
   readonly exempted: number;
   /** Pulumi's, for example that it could not decrypt secrets. */
   readonly warnings: string;
+  readonly isPreview: boolean;
 }
 
-/** A line of `pulumi policy analyze --json`. */
+/** A line of `pulumi policy analyze --json` or `pulumi preview --json`. */
 interface EngineEvent {
   readonly policyEvent?: {
     readonly message: string;
     readonly policyName: string;
+    readonly policyPackName: string;
     readonly enforcementLevel: string;
     readonly resourceUrn?: string;
+    /** Those of Pulumi's own `exceptions` that cover the violation. */
+    readonly exceptions?: readonly object[];
   };
+  readonly diagnosticEvent?: { readonly severity: string; readonly message: string };
+  readonly policyAnalyzeStackSummaryEvent?: object;
   readonly summaryEvent?: object;
 }
 
 /** Pulumi fails in the same way for violations as for an analysis that broke off; only this tells them apart. */
 const violationsFound = /^.*mandatory policy violations were found.*\n?/m;
 
-/** Runs the pack on an exported state. @throws unless the whole state was checked */
-export function analyze(state: string, config: object): Analysis {
-  const { status, stdout, stderr, error } = runPulumi(state, config);
-  if (error !== undefined) throw new Error(`Cannot run pulumi (${error.message}). Put Pulumi 3.249 or later on PATH.`);
-  const lines = stdout.split("\n").filter((line) => line.startsWith("{"));
-  const events = lines.map((line) => JSON.parse(line) as EngineEvent);
-  if ((status !== 0 && !violationsFound.test(stderr)) || !events.some(({ summaryEvent }) => summaryEvent)) {
-    throw new Error(
-      `${stderr.trim()}\n${state} was not checked. The command needs a deployed stack's state from ` +
-        "`pulumi stack export --file STATE`, a valid configuration, and Pulumi 3.249 or later.",
-    );
-  }
-  let usage: UsageRecord = { type: "usage", accepted: 0, repaired: [], unused: [] };
-  const all: ReportedFinding[] = [];
-  for (const { message, policyName, enforcementLevel, resourceUrn = "" } of events.flatMap(
-    (each) => each.policyEvent ?? [],
-  )) {
-    const record = JSON.parse(message) as FindingRecord | UsageRecord;
-    if (record.type === "usage") usage = record;
-    else all.push({ ...record, policy: policyName, urn: resourceUrn, isMandatory: enforcementLevel === "mandatory" });
-  }
-  const findings = all.filter(({ type }) => type === "finding");
-  return { ...usage, findings, exempted: all.length - findings.length, warnings: stderr.replace(violationsFound, "") };
+interface Run {
+  readonly events: readonly EngineEvent[];
+  readonly warnings: string;
 }
 
-function runPulumi(state: string, config: object) {
+/** Runs the pack on an exported state, or in a preview. @throws unless the whole stack was checked */
+export function analyze({ state, stack }: Pick<Options, "state" | "stack">, config: object): Analysis {
   const directory = mkdtempSync(join(tmpdir(), "bana-policies-"));
   try {
-    const file = join(directory, "config.json");
-    writeFileSync(file, JSON.stringify(config));
-    // This file runs in bin/command/.
-    const pack = ["--policy-pack", join(__dirname, "../.."), "--policy-pack-config", file];
-    return spawnSync(
-      "pulumi",
-      ["policy", "analyze", "--json", "--non-interactive", "--color=never", `--file=${state}`, ...pack],
-      {
-        env: { ...process.env, [recordsVariable]: "1", PULUMI_SKIP_UPDATE_CHECK: "true" },
-        encoding: "utf8",
-        maxBuffer: Infinity,
-      },
-    );
+    writeFileSync(join(directory, "config.json"), JSON.stringify(config));
+    const { events, warnings } = state === undefined ? preview(stack, directory) : analyzeState(state, directory);
+    return { ...resultOf(events), warnings, isPreview: state === undefined };
   } finally {
     rmSync(directory, { recursive: true });
   }
+}
+
+const requirements = 'a valid configuration, and Pulumi 3.249 or later (3.271 for a configuration with "exceptions").';
+
+function analyzeState(path: string, directory: string): Run {
+  const { content, needsSecrets } = readState(path);
+  const copy = join(directory, "state.json");
+  writeFileSync(copy, JSON.stringify(content));
+  const { status, events, stderr } = runPulumi(["policy", "analyze", `--file=${copy}`], directory);
+  const warnings = stderr.replaceAll(copy, () => path).replace(violationsFound, "");
+  if ((status !== 0 && !violationsFound.test(stderr)) || !events.some(({ summaryEvent }) => summaryEvent)) {
+    throw new Error(
+      `${warnings.trim()}\n${path} was not checked. The command needs a deployed stack's state from ` +
+        `\`pulumi stack export --file STATE\`, ${requirements}`,
+    );
+  }
+  if (needsSecrets && warnings.includes("could not decrypt")) {
+    throw new Error(
+      `${path} was not checked: its secrets cannot be decrypted, and may hide violations. ` +
+        "Set PULUMI_CONFIG_PASSPHRASE to the stack's passphrase, or log in to its secrets provider.",
+    );
+  }
+  return { events, warnings };
+}
+
+function preview(stack: string | undefined, directory: string): Run {
+  const { status, events, stderr } = runPulumi(["preview", ...(stack ? [`--stack=${stack}`] : [])], directory);
+  const errors = events
+    .flatMap(({ diagnosticEvent: event }) => (event?.severity === "error" ? [event.message.trim()] : []))
+    .filter((message) => message !== "preview failed");
+  const isComplete = errors.length === 0 && events.some((event) => event.policyAnalyzeStackSummaryEvent);
+  const isViolated = events.some(({ policyEvent }) => policyEvent?.enforcementLevel === "mandatory");
+  if (isComplete && (status === 0 || isViolated)) return { events, warnings: stderr };
+  throw new Error(
+    `${[...errors, stderr].join("\n").trim()}\nThe stack was not checked. ` +
+      `The command needs a folder in which \`pulumi preview\` succeeds, ${requirements}`,
+  );
+}
+
+function resultOf(events: readonly EngineEvent[]): Omit<Analysis, "warnings" | "isPreview"> {
+  let usage: Omit<UsageRecord, "type"> = {
+    accepted: 0,
+    narrowed: [],
+    outdated: 0,
+    repaired: [],
+    repairedAt: [],
+    unused: [],
+  };
+  let exempted = 0;
+  const findings: ReportedFinding[] = [];
+  for (const { policyEvent } of events) {
+    // A preview also runs the packs that an organization requires.
+    if (policyEvent?.policyPackName !== packName) continue;
+    const { message, policyName: policy, enforcementLevel, resourceUrn: urn = "", exceptions } = policyEvent;
+    const record = JSON.parse(message) as FindingRecord | UsageRecord;
+    if (record.type === "usage") usage = record;
+    else if (record.type === "exempted" || exceptions?.length) exempted += 1;
+    else findings.push({ ...record, policy, urn, isMandatory: enforcementLevel === "mandatory" });
+  }
+  return { ...usage, findings, exempted };
+}
+
+function runPulumi(args: readonly string[], directory: string) {
+  // This file runs in bin/command/.
+  const pack = ["--policy-pack", join(__dirname, "../.."), "--policy-pack-config", join(directory, "config.json")];
+  const { status, stdout, stderr, error } = spawnSync(
+    "pulumi",
+    [...args, "--json", "--non-interactive", "--color=never", ...pack],
+    {
+      // A preview's JSON has violations only as a stream of events.
+      env: {
+        ...process.env,
+        [recordsVariable]: "1",
+        PULUMI_SKIP_UPDATE_CHECK: "true",
+        PULUMI_ENABLE_STREAMING_JSON_PREVIEW: "true",
+      },
+      encoding: "utf8",
+      maxBuffer: Infinity,
+    },
+  );
+  if (error !== undefined) throw new Error(`Cannot run pulumi (${error.message}). Put Pulumi 3.249 or later on PATH.`);
+  const lines = stdout.split("\n").filter((line) => line.startsWith("{"));
+  return { status, stderr, events: lines.map((line) => JSON.parse(line) as EngineEvent) };
 }

@@ -1,28 +1,57 @@
-import { existsSync, readFileSync, realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
-import { keyOf, type BaselineEntry } from "../crossguard/baseline.ts";
+import { existsSync, realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { combined, type BaselineEntry } from "../baseline/entry.ts";
 import { rejectUnknownPolicies } from "../crossguard/settings.ts";
 import type { SharedSettings } from "../crossguard/shared-exemptions.ts";
 import { isPlainObject } from "../kubernetes/properties.ts";
 import { packPolicies } from "../policies.ts";
+import { readText, utf8 } from "./encoding.ts";
 
 type Exemptions = SharedSettings & { readonly enforcementLevel?: unknown };
+
+const example = '{"all": "mandatory"}';
 
 /** The file for `--policy-pack-config`. Pulumi validates its settings during an analysis. */
 export class ConfigFile {
   readonly path: string;
-  readonly content: Record<string, unknown>;
+  private readonly content: Record<string, unknown>;
+  /** The part that configures policies: `policies` in version 2 of Pulumi's format, otherwise all of it. */
+  private readonly policies: Record<string, unknown>;
+  private readonly newline: string;
+  private encoding: string;
 
   constructor(path: string, { mayBeMissing }: { readonly mayBeMissing: boolean }) {
     this.path = path;
-    this.content = mayBeMissing && !existsSync(path) ? { all: "mandatory" } : read(path);
+    try {
+      const { text, encoding } = mayBeMissing && !existsSync(path) ? { text: example, encoding: utf8 } : readText(path);
+      this.encoding = encoding;
+      this.newline = text.includes("\r\n") ? "\r\n" : "\n";
+      const content: unknown = JSON.parse(text.trim() || "{}");
+      if (!isPlainObject(content)) throw new Error("it is not a JSON object");
+      this.content = content;
+      this.policies = policiesOf(content);
+    } catch (cause) {
+      const fix = `Name a file with the configuration of the pack, such as ${example}.`;
+      throw new Error(`Cannot read ${path}: ${(cause as Error).message}. ${fix}`, { cause });
+    }
     // `environments` is a key of Pulumi's own.
-    const names = Object.keys(this.content).filter((name) => name !== "environments");
+    const names = Object.keys(this.policies).filter((name) => name !== "environments");
     rejectUnknownPolicies(names, packPolicies());
+  }
+
+  /** In the format that every Pulumi reads, unless it has `exceptions`, which only version 2 can hold. */
+  get forPulumi(): object {
+    const { environments, exceptions } = this.content;
+    return Object.keys(exceptions ?? {}).length > 0 ? this.content : { environments, ...this.policies };
+  }
+
+  get warning(): string {
+    if (this.encoding === utf8) return "";
+    return `warning: ${this.path} is in ${this.encoding}, which Pulumi does not support. Save it as plain UTF-8, as --baseline and --prune do.\n`;
   }
 
   /** Turns on the policy that holds the baseline, unless that would bring other exemptions into effect. */
   enableBaseline(): void {
-    const { all } = this.content;
+    const { all } = this.policies;
     const { enforcementLevel = isPlainObject(all) ? all.enforcementLevel : all, list, annotations } = this.exemptions;
     if (enforcementLevel !== "disabled") return;
     if (list?.length || annotations?.length) {
@@ -31,57 +60,42 @@ export class ConfigFile {
           'Set its enforcementLevel to "advisory"; its other exemptions then apply too.',
       );
     }
-    this.content.exemptions = { ...this.exemptions, enforcementLevel: "advisory" };
+    this.policies.exemptions = { ...this.exemptions, enforcementLevel: "advisory" };
   }
 
-  /** @returns the number of new entries */
-  add(entries: readonly BaselineEntry[]): number {
-    const before = this.baseline;
-    this.baseline = new Set([...before, ...entries.map(keyOf)]);
-    return this.baseline.size - before.size;
+  get baseline(): readonly BaselineEntry[] {
+    return this.exemptions.baseline ?? [];
   }
 
-  /** @returns the number of removed entries */
-  remove(entries: readonly BaselineEntry[]): number {
-    const kept = this.baseline;
-    const removed = entries.filter((entry) => kept.delete(keyOf(entry)));
-    this.baseline = kept;
-    return removed.length;
+  set baseline(entries: readonly BaselineEntry[]) {
+    this.policies.exemptions = { ...this.exemptions, baseline: combined(entries) };
   }
 
   /** Replaces the file in one step. Each entry of the baseline has one line, for reviews and merges. */
   save(): void {
-    const text = JSON.stringify(this.content, undefined, 2).replace(/^ {4}"baseline": \[\n[^]*?\n {4}\]/m, (list) =>
-      list.replace(/\n {8}|\n {6}(?=\})/g, " "),
+    const text = JSON.stringify(this.content, undefined, 2).replace(/^( +)"baseline": \[\n[^]*?\n\1\]/m, (list) =>
+      list.replace(/\n +(?=["}])/g, " "),
     );
     const old = statSync(this.path, { throwIfNoEntry: false });
     const target = old === undefined ? this.path : realpathSync(this.path);
-    writeFileSync(`${target}.${process.pid}`, `${text}\n`, { mode: old?.mode });
+    writeFileSync(`${target}.${process.pid}`, `${text}\n`.replaceAll("\n", this.newline), { mode: old?.mode });
     renameSync(`${target}.${process.pid}`, target);
+    this.encoding = utf8;
   }
 
   private get exemptions(): Exemptions {
-    const { exemptions } = this.content;
+    const { exemptions } = this.policies;
     return isPlainObject(exemptions) ? exemptions : { enforcementLevel: exemptions };
-  }
-
-  private get baseline(): Set<string> {
-    return new Set(this.exemptions.baseline?.map(keyOf));
-  }
-
-  private set baseline(keys: Set<string>) {
-    const baseline = [...keys].sort().map((key) => JSON.parse(key) as BaselineEntry);
-    this.content.exemptions = { ...this.exemptions, baseline };
   }
 }
 
-function read(path: string): Record<string, unknown> {
-  try {
-    const content: unknown = JSON.parse(readFileSync(path, "utf8").trim() || "{}");
-    if (isPlainObject(content)) return content;
-    throw new Error("it is not a JSON object");
-  } catch (cause) {
-    const fix = 'Name a file with the configuration of the pack, such as {"all": "mandatory"}.';
-    throw new Error(`Cannot read ${path}: ${(cause as Error).message}. ${fix}`, { cause });
-  }
+function policiesOf(content: Record<string, unknown>): Record<string, unknown> {
+  if (typeof content.version !== "number") return content;
+  if (content.version !== 2) throw new Error(`its "version" is ${content.version}, and must be 2`);
+  const keys = ["$schema", "version", "policies", "exceptions", "environments"];
+  const ignored = Object.keys(content).find((key) => !keys.includes(key));
+  if (ignored !== undefined) throw new Error(`in version 2, Pulumi ignores "${ignored}" outside "policies"`);
+  content.policies ??= {};
+  if (!isPlainObject(content.policies)) throw new Error('its "policies" is not a JSON object');
+  return content.policies;
 }

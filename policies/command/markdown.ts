@@ -11,6 +11,9 @@ export function markdownOf(analysis: Analysis): string {
   return [
     "## Kubernetes policies",
     verdict,
+    analysis.isPreview
+      ? "This report shows a preview: the stack as the program would deploy it."
+      : "This report shows the deployed state, without the changes of a pull request. For those, use `--preview`.",
     ...tables.map((rows) =>
       rows
         .map((row) => `| ${row.map(escaped).join(" | ")} |`)

@@ -1,20 +1,24 @@
 import { parseArgs } from "node:util";
 
-export const usage = `Usage: bana-policies STATE [--config FILE] [--baseline] [--prune] [--format FORMAT]
+export const usage = `Usage: bana-policies (STATE | --preview [--stack NAME]) [--config FILE] [--baseline] [--prune] [--format FORMAT]
 
 Checks the state that \`pulumi stack export --file STATE\` wrote. Needs Pulumi 3.249 or later on PATH.
 
+  --preview        check the program in this folder with \`pulumi preview\`, instead of a deployed state
+  --stack NAME     the stack to preview; default: the selected one
   --config FILE    the pack's configuration, as for --policy-pack-config
   --baseline       add today's findings to the baseline in FILE; a new FILE makes all policies mandatory
-  --prune          remove repaired findings from the baseline in FILE
+  --prune          narrow the baseline in FILE to the findings that it accepts today
   --format FORMAT  text (default), markdown or sarif
 
-Exit code: 0 without mandatory findings, 1 with some, 2 if the state could not be checked.`;
+Exit code: 0 without mandatory findings, 1 with some, 2 if the stack could not be checked.`;
 
 const formats = ["text", "markdown", "sarif"] as const;
 
 export interface Options {
-  readonly state: string;
+  /** Undefined for a preview. */
+  readonly state: string | undefined;
+  readonly stack: string | undefined;
   readonly config: string | undefined;
   readonly baseline: boolean;
   readonly prune: boolean;
@@ -34,6 +38,8 @@ function parse(args: string[]): Options | "help" {
     args,
     allowPositionals: true,
     options: {
+      preview: { type: "boolean", default: false },
+      stack: { type: "string" },
       config: { type: "string" },
       baseline: { type: "boolean", default: false },
       prune: { type: "boolean", default: false },
@@ -41,14 +47,17 @@ function parse(args: string[]): Options | "help" {
       help: { type: "boolean", short: "h" },
     },
   });
-  const { config, baseline, prune, help } = values;
+  const { preview, stack, config, baseline, prune, help } = values;
   if (help) return "help";
   const [state, ...others] = positionals;
-  if (!state || others.length > 0) throw new Error("Name one state file.");
+  if (preview ? state !== undefined : !state || others.length > 0)
+    throw new Error("Name one state file, or pass --preview.");
+  if (stack === "") throw new Error("--stack is empty: name a stack.");
+  if (stack !== undefined && !preview) throw new Error("--stack needs --preview: a state file has only one stack.");
   if (config === "") throw new Error("--config is empty: name a file.");
   if (config === undefined && (baseline || prune))
     throw new Error("The baseline is part of the configuration: add --config FILE.");
   const format = formats.find((known) => known === values.format);
   if (format === undefined) throw new Error(`There is no format ${JSON.stringify(values.format)}.`);
-  return { state, config, baseline, prune, format };
+  return { state, stack, config, baseline, prune, format };
 }

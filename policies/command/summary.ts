@@ -1,6 +1,7 @@
-import { keyOf } from "../crossguard/baseline.ts";
+import { describeOutdated, keyOf } from "../baseline/entry.ts";
 import { counted } from "../crossguard/finding.ts";
 import { groupBy } from "../kubernetes/group-by.ts";
+import { redacted } from "../kubernetes/properties.ts";
 import type { Analysis, ReportedFinding } from "./analyze.ts";
 
 /** What the text and the Markdown report show. */
@@ -18,7 +19,7 @@ export interface Section {
   readonly items: readonly string[];
 }
 
-export function summaryOf({ findings, accepted, exempted, repaired, unused }: Analysis): Summary {
+export function summaryOf({ findings, accepted, exempted, outdated, repaired, unused }: Analysis): Summary {
   const [mandatory, advisory] = countsOf(findings);
   const byControl = ranked(findings, ({ control }) => control);
   const byNamespace = ranked(findings, ({ namespace }) => namespace || "(none)");
@@ -26,6 +27,11 @@ export function summaryOf({ findings, accepted, exempted, repaired, unused }: An
     ...byControl.flatMap(([title, group]) =>
       ranked(group, ({ fix = "" }) => fix).map(([fix, same]) => ({ title, fix, items: same.flatMap(linesOf) })),
     ),
+    {
+      title: "Outdated",
+      fix: "narrow the baseline with --prune",
+      items: outdated > 0 ? [describeOutdated(outdated)] : [],
+    },
     { title: "Repaired", fix: "remove these entries from the baseline with --prune", items: repaired.map(keyOf) },
     {
       title: "Unused exemptions",
@@ -60,9 +66,9 @@ function tableOf(header: string, groups: Groups): readonly (readonly string[])[]
   return [[header, "mandatory", "advisory"], ...groups.map(([name, group]) => [name, ...countsOf(group).map(String)])];
 }
 
-/** A message that ends in a colon introduces its details; other details only locate what the message says. */
+/** A message that ends in a colon introduces its details; others need them only to locate what is secret. */
 function linesOf({ message, details, remarks, isMandatory }: ReportedFinding): readonly string[] {
   const head = `[${isMandatory ? "mandatory" : "advisory"}] ${message}`;
-  const rest = [...(message.endsWith(":") ? details : []), ...remarks];
+  const rest = [...(message.endsWith(":") || message.includes(redacted) ? details : []), ...remarks];
   return rest.length === 1 ? [`${head} ${rest[0]}`] : [head, ...rest.map((line) => `  ${line}`)];
 }

@@ -1,3 +1,5 @@
+import { redacted } from "../kubernetes/properties.ts";
+import { derivedFrom } from "../kubernetes/secrets.ts";
 import { Notes, Value } from "../kubernetes/value.ts";
 import type { SharedExemptions } from "./shared-exemptions.ts";
 import type { Exemption, Subject } from "./exemption.ts";
@@ -27,7 +29,7 @@ export function annotationsOf({ value }: Pick<Subject, "value">): readonly Exemp
   return annotations(value)
     .entries()
     .filter(([key]) => key.startsWith(prefix))
-    .map(([key, text]) => read(key.slice(prefix.length), text));
+    .map(([key, text]) => read(derivedFrom(key, key.slice(prefix.length)), text));
 }
 
 /** The exemption annotations of an object for these controls. */
@@ -60,6 +62,14 @@ export function annotatedExemption(
     statement.state === "valid" ? [statement] : [],
   );
   return found && { reason: `${found.reason}; until ${found.until}, by annotation` };
+}
+
+/** Whether an annotation that the configuration allows has exempted the subject until a past day. */
+export function hasExpiredAnnotation(subject: Subject, controls: readonly string[], shared: SharedExemptions): boolean {
+  return (
+    shared.mayBeAnnotated(controls) &&
+    annotationsFor(subject, controls).some(({ statement }) => statement.state === "expired")
+  );
 }
 
 export interface Remark {
@@ -98,6 +108,7 @@ function annotations(value: Value | undefined): Value {
 }
 
 function read(control: string, text: Value): ExemptionAnnotation {
-  const statement: Statement = text.isUnknown ? { state: "unknown" } : readStatement(text.text() ?? "", Date.now());
-  return { control, path: text.path, statement };
+  const statement: Statement = text.isUnknown ? { state: "unknown" } : readStatement(text.content() ?? "", Date.now());
+  const hidden = text.isSecret && "reason" in statement && { until: redacted, reason: redacted };
+  return { control, path: text.path, statement: { ...statement, ...hidden } };
 }

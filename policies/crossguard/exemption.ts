@@ -22,10 +22,12 @@ export interface Exemption {
 /** The object of a finding. */
 export interface Subject extends Pick<
   KubernetesObject,
-  "kind" | "namespace" | "name" | "urn" | "namePattern" | "template"
+  "kind" | "namespace" | "name" | "urn" | "namePattern" | "template" | "provider"
 > {
   /** The object as written; its annotations may exempt it. */
   readonly value?: Value;
+  /** Tells apart findings about the stack itself, which are made once for each cluster. */
+  readonly cluster?: string;
 }
 
 export interface ContainerSubject {
@@ -37,4 +39,23 @@ export interface ContainerSubject {
 export interface Occurrence {
   readonly container?: ContainerSubject;
   readonly value?: string;
+  /** What a baseline accepts one by one, such as the containers that inherit a value of the pod. @default itself */
+  readonly parts?: readonly Part[];
+  /** Whether its value allows no more than another violation of the same object and container. */
+  readonly isWithin?: (accepted: Accepted, value: string) => boolean;
+}
+
+export interface Part {
+  readonly container?: string;
+  /** @default that of the occurrence */
+  readonly value?: string;
+  /** The container mounts the volume read-only. */
+  readonly readOnly?: true;
+  /** What the pack cannot check, with the markers of secrets. */
+  readonly unchecked?: unknown;
+}
+
+export interface Accepted {
+  readonly control: string;
+  readonly value: string;
 }

@@ -1,9 +1,9 @@
 import type { ReportViolation } from "@pulumi/policy";
 import type { PackPolicy, ResourceArgs } from "./policy.ts";
+import { baselineSchema, describeOutdated, keyOf } from "../baseline/entry.ts";
 import { checkedObjectsOf } from "../kubernetes/custom-pods.ts";
 import { title } from "../kubernetes/objects.ts";
 import { annotationForm, annotationsOf } from "./annotations.ts";
-import { baselineSchema, keyOf } from "./baseline.ts";
 import { counted, textOf } from "./finding.ts";
 import { wantsRecords, type UsageRecord } from "./records.ts";
 import { Reporter, type PolicyFacts } from "./report.ts";
@@ -73,8 +73,13 @@ function reportUsage(usage: UsageRecord, report: ReportViolation): void {
   for (const message of messages) send(report, { message, enforcementLevel: "advisory" });
 }
 
-function* describeUsage({ accepted, repaired, unused }: UsageRecord): Iterable<string> {
+function* describeUsage({ accepted, outdated, repaired, unused }: UsageRecord): Iterable<string> {
   if (accepted > 0) yield `The baseline accepts ${counted(accepted, "finding")}.`;
+  if (outdated > 0)
+    yield textOf({
+      message: describeOutdated(outdated),
+      fix: "narrow them after the update, with bana-policies --prune",
+    });
   if (repaired.length > 0) {
     yield textOf({
       message: "Repaired: no finding matches these entries of the baseline.",

@@ -1,13 +1,14 @@
 import { printable } from "../kubernetes/printable.ts";
-import type { ContainerSubject } from "./exemption.ts";
+import type { ContainerSubject, Occurrence } from "./exemption.ts";
 import type { ViolationLevel } from "./settings.ts";
 
 /** A finding of a policy. Each of its texts is shown on one line, with control characters escaped. */
-export interface Finding {
+export interface Finding extends Pick<Occurrence, "parts" | "isWithin"> {
   /** States the object, the field and its value. */
   readonly message: string;
   /** Lines below the message, for example the violating fields. */
   readonly details?: readonly string[];
+  /** This and the fix are shown as they are: a value of the stack must pass `withoutSecrets` first. */
   readonly why?: string;
   readonly fix?: string;
   /** The control of the policy that found it. */

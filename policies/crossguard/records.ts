@@ -1,6 +1,8 @@
 /** What the pack tells `bana-policies`. Pulumi passes on only a violation's text, so that text is JSON for the command. */
-import type { BaselineEntry } from "./baseline.ts";
+import type { BaselineEntry } from "../baseline/entry.ts";
 import type { Exemption } from "./exemption.ts";
+
+export const packName = "kubernetes-policies";
 
 /** Set by the command, for the pack. */
 export const recordsVariable = "BANA_POLICIES_RECORDS";
@@ -13,20 +15,26 @@ export interface FindingRecord {
   readonly namespace?: string;
   readonly message: string;
   readonly details: readonly string[];
-  /** Why an exemption does not apply. */
+  /** Why an exemption does not apply, and which provider has the object. */
   readonly remarks: readonly string[];
   readonly why?: string;
   readonly fix?: string;
   /** What identifies each violation of the finding. */
   readonly entries: readonly BaselineEntry[];
-  /** Whether a baseline may hold it. */
-  readonly isAcceptable: boolean;
+  /** The entries that a baseline may gain for it. */
+  readonly acceptable: readonly BaselineEntry[];
 }
 
 export interface UsageRecord {
   readonly type: "usage";
   /** The number of findings that the baseline accepts. */
   readonly accepted: number;
+  /** The baseline that accepts these findings and nothing else. */
+  readonly narrowed: readonly BaselineEntry[];
+  /** The number of entries in use that differ from those. */
+  readonly outdated: number;
+  /** The entries that accept nothing, without secrets, and their positions in the configuration. */
   readonly repaired: readonly BaselineEntry[];
+  readonly repairedAt: readonly number[];
   readonly unused: readonly Exemption[];
 }

@@ -1,9 +1,10 @@
 import type { PolicyConfigSchema, ReportViolation } from "@pulumi/policy";
+import { identitiesOf, type Identity } from "../baseline/identity.ts";
 import { groupBy } from "../kubernetes/group-by.ts";
 import { isClusterScoped, title, type KubernetesObject } from "../kubernetes/objects.ts";
+import { withoutSecrets } from "../kubernetes/secrets.ts";
 import type { Notes } from "../kubernetes/value.ts";
-import { annotatedExemption, remarkOn } from "./annotations.ts";
-import { entryFor } from "./baseline.ts";
+import { annotatedExemption, hasExpiredAnnotation, remarkOn } from "./annotations.ts";
 import { covers } from "./covers.ts";
 import type { Exemption, Occurrence, Subject } from "./exemption.ts";
 import { validityOf } from "./expiry.ts";
@@ -11,7 +12,7 @@ import { textOf, type Finding } from "./finding.ts";
 import { wantsRecords, type FindingRecord } from "./records.ts";
 import { send } from "./send.ts";
 import type { SharedExemptions } from "./shared-exemptions.ts";
-import { rejectUnknownSettings, settingFor, weakest, type Settings, type ViolationLevel } from "./settings.ts";
+import { levelOfNamespace, rejectUnknownSettings, weakest, type Settings, type ViolationLevel } from "./settings.ts";
 
 /** The name, description and configuration schema of a policy. */
 export interface PolicyFacts {
@@ -26,6 +27,8 @@ interface Outcome {
   readonly type: FindingRecord["type"];
   readonly level: ViolationLevel | undefined;
   readonly remarks: readonly string[];
+  /** The violations that a baseline may gain. */
+  readonly acceptable?: readonly Identity[];
 }
 
 /** Turns findings into violations: applies levels and exemptions, and reports what was exempted or not checked. */
@@ -44,8 +47,14 @@ export class Reporter<T extends Settings = Settings> {
   }
 
   report(subject: Subject, finding: Finding): void {
-    const { container, details = [], values = details } = finding;
-    const occurrences = (values.length > 0 ? values : [undefined]).map((value, index) => ({ container, value, index }));
+    const { container, details = [], values = details, parts, isWithin } = finding;
+    const occurrences = (values.length > 0 ? values : [undefined]).map((value, index) => ({
+      container,
+      value,
+      parts,
+      isWithin,
+      index,
+    }));
     this.reportEach(subject, occurrences, (some) => ({
       ...finding,
       details: some.flatMap(({ index }) => details[index] ?? []),
@@ -62,27 +71,32 @@ export class Reporter<T extends Settings = Settings> {
     const whole = describe(occurrences);
     if (this.levelOf(subject, whole) === "disabled") return;
     const findingOf = (some: readonly O[]) => (some.length === occurrences.length ? whole : describe(some));
-    const groups = groupBy(occurrences, this.exemptionFinder(subject, whole));
+    const groups = groupBy(
+      occurrences,
+      this.exemptionFinder(subject, whole, (each) => this.shared.baseline.accept(each)),
+    );
     const open = groups.get(undefined);
     if (open !== undefined) this.reportOpen(subject, findingOf(open), open);
     for (const [exemption, some] of groups) {
-      if (exemption === "baseline") this.shared.noteAccepted(some.map((each) => this.entryFor(subject, whole, each)));
+      if (exemption === "baseline") this.shared.noteAccepted();
       else if (exemption !== undefined) this.reportExempted(subject, findingOf(some), some, exemption);
     }
   }
 
   /** Whether an exemption or the baseline covers a violation. */
   isExempt(subject: Subject, control: string, occurrence: Occurrence): boolean {
-    return this.exemptionFinder(subject, { control })(occurrence) !== undefined;
+    return (
+      this.exemptionFinder(subject, { control }, (each) => this.shared.baseline.hasEntryFor(each))(occurrence) !==
+      undefined
+    );
   }
 
   /** The level that the settings give to a finding; undefined for the policy's level. */
   levelOf(subject: Subject, finding: Partial<Finding>): ViolationLevel | undefined {
     if (finding.finalLevel !== undefined) return finding.finalLevel;
     const { control, level, namespace = namespaceOf(subject) } = finding;
-    const ofNamespace = settingFor(this.settings.namespaces, namespace);
     const ofControl = control === undefined ? undefined : this.settings.controls?.[control];
-    return weakest(ofControl ?? level, typeof ofNamespace === "object" ? ofNamespace.enforcementLevel : ofNamespace);
+    return weakest(ofControl ?? level, levelOfNamespace(this.settings, namespace));
   }
 
   /** Reports unknown values and values that the API server will not decode. */
@@ -119,7 +133,7 @@ export class Reporter<T extends Settings = Settings> {
       message,
       details,
       why: "Whether there is a violation depends on these.",
-      fix: `use values that are known in the preview, or lower the setting "unknown" of ${this.facts.name}`,
+      fix: `use values that are known in the preview, give Pulumi the stack's passphrase, or lower the setting "unknown" of ${this.facts.name}`,
       level: this.unknownLevel,
     });
   }
@@ -132,8 +146,8 @@ export class Reporter<T extends Settings = Settings> {
     return control === undefined ? [this.facts.name] : [control, this.facts.name];
   }
 
-  private entryFor(subject: Subject, { control = this.facts.name }: Control, occurrence: Occurrence) {
-    return entryFor(subject, control, occurrence);
+  private identify(subject: Subject, { control = this.facts.name }: Control, occurrence: Occurrence): Identity[] {
+    return this.shared.needsIdentities ? identitiesOf(subject, control, occurrence, this.shared.names) : [];
   }
 
   /** The exemptions of the configuration that are meant for a violation, expired or not. */
@@ -144,15 +158,30 @@ export class Reporter<T extends Settings = Settings> {
     );
   }
 
-  private exemptionFinder(subject: Subject, of: Control): (each: Occurrence) => Exemption | "baseline" | undefined {
+  private exemptionFinder(
+    subject: Subject,
+    of: Control,
+    accepts: (identity: Identity) => boolean,
+  ): (each: Occurrence) => Exemption | "baseline" | undefined {
     const annotated = of.isAboutExemptions
       ? undefined
       : annotatedExemption(subject, this.controlsOf(of.control), this.shared);
     const isValid = ({ until }: Exemption) => until === undefined || validityOf(until, Date.now()) === "valid";
-    return (each) =>
-      this.configured(subject, of, each).find(isValid) ??
-      annotated ??
-      (this.shared.accepts(this.entryFor(subject, of, each)) ? "baseline" : undefined);
+    return (each) => {
+      const exemption = this.configured(subject, of, each).find(isValid) ?? annotated;
+      if (exemption !== undefined || this.shared.baseline.isEmpty) return exemption;
+      // Asks for every part, or the entries of the later ones would seem repaired.
+      const isAccepted = !this.identify(subject, of, each).map(accepts).includes(false);
+      return isAccepted && !this.isOverdue(subject, of, each) ? "baseline" : undefined;
+    };
+  }
+
+  /** Whether a violation without a valid exemption has an expired one. A baseline must not cancel its date. */
+  private isOverdue(subject: Subject, of: Control, occurrence: Occurrence): boolean {
+    return (
+      this.configured(subject, of, occurrence).length > 0 ||
+      hasExpiredAnnotation(subject, this.controlsOf(of.control), this.shared)
+    );
   }
 
   private reportOpen(subject: Subject, finding: Finding, occurrences: readonly Occurrence[]): void {
@@ -163,7 +192,13 @@ export class Reporter<T extends Settings = Settings> {
     if (remark !== undefined) remarks.push(remark.text);
     const own = remark?.isUndetermined ? weakest(finding.level, this.unknownLevel) : finding.level;
     const level = this.levelOf(subject, { ...finding, level: own });
-    if (level !== "disabled") this.emit(subject, finding, occurrences, { type: "finding", level, remarks });
+    if (level === "disabled") return;
+    // What is unknown in a state is not what is unknown in a preview.
+    const acceptable = (finding.isAboutExemptions || finding.control === "unknown" ? [] : occurrences)
+      .filter((each) => !this.isOverdue(subject, finding, each))
+      .flatMap((each) => this.identify(subject, finding, each));
+    remarks.push(...new Set(acceptable.flatMap((each) => this.shared.baseline.remarkOn(each) ?? [])));
+    this.emit(subject, finding, occurrences, { type: "finding", level, remarks, acceptable });
   }
 
   private reportExempted(subject: Subject, finding: Finding, occurrences: readonly Occurrence[], by: Exemption): void {
@@ -173,29 +208,30 @@ export class Reporter<T extends Settings = Settings> {
   }
 
   private emit(subject: Subject, finding: Finding, occurrences: readonly Occurrence[], outcome: Outcome): void {
-    const { type, level, remarks } = outcome;
-    const { control = this.facts.name, namespace = namespaceOf(subject), message, details = [], why, fix } = finding;
-    const { urn } = subject;
+    const { type, level, acceptable = [] } = outcome;
+    const { control = this.facts.name, namespace = namespaceOf(subject), why, fix } = finding;
+    const { urn, provider } = subject;
+    const message = withoutSecrets(finding.message);
+    const details = finding.details?.map(withoutSecrets) ?? [];
+    const remarks = outcome.remarks.map(withoutSecrets);
+    if (provider && this.shared.hasSeveralProviders) remarks.push(`Provider: ${provider}`);
     if (wantsRecords()) {
-      const entries = occurrences.map((each) => this.entryFor(subject, finding, each));
-      // What is unknown in a state is not what is unknown in a preview.
-      const isAcceptable = !finding.isAboutExemptions && control !== "unknown";
       const record: FindingRecord = {
         type,
         control,
-        namespace,
+        namespace: namespace && withoutSecrets(namespace),
         message,
         details,
         remarks,
         why,
         fix,
-        entries,
-        isAcceptable,
+        entries: occurrences.flatMap((each) => this.identify(subject, finding, each)).map(({ entry }) => entry),
+        acceptable: this.shared.baseline.propose(acceptable),
       };
       send(this.sink, { message: JSON.stringify(record), urn, enforcementLevel: level });
       return;
     }
-    const text = textOf({ ...finding, control }, remarks);
+    const text = textOf({ message, details, control, why, fix }, remarks);
     if (level === undefined) this.sink(text, urn);
     else send(this.sink, { message: `${this.facts.description}\n${text}`, urn, enforcementLevel: level });
   }

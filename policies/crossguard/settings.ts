@@ -1,13 +1,19 @@
+import { isDeepStrictEqual } from "node:util";
 import type { PolicyConfigSchema } from "@pulumi/policy";
+import { isPlainObject } from "../kubernetes/properties.ts";
 import type { Exemption } from "./exemption.ts";
 
 /** How a violation is reported. */
 export type ViolationLevel = "disabled" | "advisory" | "mandatory";
 
+/** The key under which the server gives each policy the `namespaces` of `all`. */
+export const namespacesOfAll = Symbol("all.namespaces");
+
 /** The settings of every policy, besides its `enforcementLevel`. */
 export interface Settings {
   /** Levels of namespaces, by name or pattern (`legacy-*`); the name or else the longest matching pattern applies. */
   readonly namespaces?: Readonly<Record<string, ViolationLevel | NamespaceSettings>>;
+  readonly [namespacesOfAll]?: Settings["namespaces"];
   /** Levels of single controls of the policy, by id. */
   readonly controls?: Readonly<Record<string, ViolationLevel>>;
   /** Exemptions from this policy, besides the pack's shared exemptions. */
@@ -125,14 +131,36 @@ export function settingFor<T>(
   return fitting[0] === undefined ? undefined : byPattern[fitting[0]];
 }
 
+/** The level that a policy gives to a namespace, or else the one that `all` gives to it. */
+export function levelOfNamespace(settings: Settings, namespace: string | undefined): ViolationLevel | undefined {
+  const levelIn = (namespaces: Settings["namespaces"]) => {
+    const setting = settingFor(namespaces, namespace);
+    return typeof setting === "object" ? setting.enforcementLevel : setting;
+  };
+  return levelIn(settings.namespaces) ?? levelIn(settings[namespacesOfAll]);
+}
+
+/** The `namespaces` of `all`. @throws if its settings are invalid: Pulumi has no schema for them */
+export function readAll(settings: Readonly<Record<string, unknown>>): Settings["namespaces"] {
+  rejectUnknownSettings("all", { properties: { namespaces: namespacesSchema() } }, settings);
+  const { namespaces } = settings;
+  const isLevel = (given: unknown) =>
+    levels.some((level) => given === level || isDeepStrictEqual(given, { enforcementLevel: level }));
+  if (namespaces === undefined || (isPlainObject(namespaces) && Object.values(namespaces).every(isLevel)))
+    return namespaces as Settings["namespaces"];
+  throw new Error(
+    `"namespaces" of "all" takes the levels ${levels.join(", ")}, as in {"live": "mandatory"}. Correct the configuration.`,
+  );
+}
+
 /** The weakest of the levels that are set. */
 export function weakest(...explicit: readonly (ViolationLevel | undefined)[]): ViolationLevel | undefined {
   return levels.find((level) => explicit.includes(level));
 }
 
-/** Whether a text matches a pattern in which `*` matches any text. */
-export function matches(wildcard: string, text: string): boolean {
-  const [start = "", ...parts] = wildcard.split("*");
+/** Whether a text matches a pattern in which the placeholder matches any text. */
+export function matches(wildcard: string, text: string, placeholder = "*"): boolean {
+  const [start = "", ...parts] = wildcard.split(placeholder);
   const end = parts.pop();
   if (end === undefined) return text === start;
   if (!text.startsWith(start) || !text.endsWith(end)) return false;

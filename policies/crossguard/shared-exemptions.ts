@@ -1,6 +1,9 @@
-import { keyOf, type BaselineEntry } from "./baseline.ts";
+import { Baseline } from "../baseline/baseline.ts";
+import type { BaselineEntry } from "../baseline/entry.ts";
+import { GeneratedNames } from "../baseline/generated-names.ts";
+import type { Resource } from "../kubernetes/objects.ts";
 import type { Exemption } from "./exemption.ts";
-import type { UsageRecord } from "./records.ts";
+import { wantsRecords, type UsageRecord } from "./records.ts";
 import { matches, type Settings } from "./settings.ts";
 
 /** The settings of the policy `exemptions`. */
@@ -17,15 +20,20 @@ export interface SharedSettings extends Pick<Settings, "namespaces"> {
 export class SharedExemptions {
   list: readonly Exemption[] = [];
   annotations: readonly string[] = [];
-  private baseline: ReadonlyMap<string, BaselineEntry> = new Map();
-  private readonly used = new Set<Exemption | BaselineEntry>();
+  baseline = new Baseline([]);
+  names = new GeneratedNames();
+  private readonly providers = new Set<string>();
+  private readonly used = new Set<Exemption>();
+  private readonly isForCommand = wantsRecords();
   private accepted = 0;
 
   /** Begins the analysis of a stack. */
   load({ list = [], annotations = [], baseline = [] }: SharedSettings): void {
     this.list = list;
     this.annotations = annotations;
-    this.baseline = new Map(baseline.map((entry) => [keyOf(entry), entry]));
+    this.baseline = new Baseline(baseline);
+    this.names = new GeneratedNames();
+    this.providers.clear();
     this.used.clear();
     this.accepted = 0;
   }
@@ -35,25 +43,34 @@ export class SharedExemptions {
     return this.annotations.some((allowed) => controls.some((control) => matches(allowed, control)));
   }
 
-  accepts(entry: BaselineEntry): boolean {
-    return this.baseline.size > 0 && this.baseline.has(keyOf(entry));
+  /** Learns from resources what findings about other resources need. */
+  observe(resources: readonly Resource[]): void {
+    for (const { type, urn } of resources) if (type === "pulumi:providers:kubernetes") this.providers.add(urn);
+    if (this.needsIdentities) this.names.learn(resources);
+  }
+
+  get needsIdentities(): boolean {
+    return this.isForCommand || !this.baseline.isEmpty;
+  }
+
+  get hasSeveralProviders(): boolean {
+    return this.providers.size > 1;
   }
 
   noteUse(exemption: Exemption): void {
     this.used.add(exemption);
   }
 
-  /** Counts one finding that these entries of the baseline accept. */
-  noteAccepted(entries: readonly BaselineEntry[]): void {
+  /** Counts one finding that the baseline accepts. */
+  noteAccepted(): void {
     this.accepted += 1;
-    for (const entry of entries) this.used.add(this.baseline.get(keyOf(entry)) ?? entry);
   }
 
   get usage(): UsageRecord {
     return {
       type: "usage",
       accepted: this.accepted,
-      repaired: [...this.baseline.values()].filter((entry) => !this.used.has(entry)),
+      ...this.baseline.usage,
       unused: this.list.filter((exemption) => !this.used.has(exemption)),
     };
   }

@@ -1,7 +1,9 @@
 import type { Policy } from "@pulumi/policy";
 import type { PackPolicy } from "./policy.ts";
+import { clustersOf, type Clusters } from "../kubernetes/clusters.ts";
 import { checkedObjectsOf } from "../kubernetes/custom-pods.ts";
 import type { KubernetesObject, Resource } from "../kubernetes/objects.ts";
+import type { Subject } from "./exemption.ts";
 import type { SharedExemptions } from "./shared-exemptions.ts";
 import { Reporter, type PolicyFacts } from "./report.ts";
 import type { Settings } from "./settings.ts";
@@ -14,7 +16,7 @@ export interface ObjectsPolicy<T extends Settings> extends PolicyFacts, Omit<Pol
   ) => void;
 }
 
-/** A CrossGuard policy about related objects. It runs once, when all resources of the stack are known. */
+/** A CrossGuard policy about related objects. It runs for each cluster, when all resources of the stack are known. */
 export function stackPolicy<T extends Settings>(
   { validate, ...facts }: ObjectsPolicy<T>,
   shared: SharedExemptions,
@@ -23,7 +25,34 @@ export function stackPolicy<T extends Settings>(
     ...facts,
     validateStack: (args, report) => {
       const reporter = new Reporter<T>(facts, args.getConfig<T>(), shared, report);
-      validate(args.resources.flatMap(checkedObjectsOf), reporter, args.resources);
+      for (const resources of byCluster(args.resources, reporter))
+        validate(resources.flatMap(checkedObjectsOf), reporter, resources);
     },
   };
+}
+
+const known = new WeakMap<readonly Resource[], Clusters>();
+
+/** The resources of each cluster. The first policy that asks reports what is uncertain about them. */
+export function byCluster(resources: readonly Resource[], reporter: Reporter): Clusters["resources"] {
+  const clusters = known.get(resources) ?? clustersOf(resources);
+  if (!known.has(resources) && clusters.doubts.length > 0) {
+    reporter.report(stackOf(resources), {
+      control: "clusters",
+      finalLevel: "advisory",
+      message: "The pack cannot tell whether these providers reach the same cluster:",
+      details: clusters.doubts,
+      why: "Network policies, ServiceAccounts, LimitRanges and budgets apply only in their own cluster.",
+      fix: "set clusterIdentifier on each provider, with the same value for the same cluster",
+    });
+  }
+  known.set(resources, clusters);
+  return clusters.resources;
+}
+
+/** The subject of findings about no single object. */
+export function stackOf(resources: readonly Resource[]): Subject {
+  const urn = resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.urn ?? "";
+  const cluster = resources.find(({ type, provider }) => type.startsWith("kubernetes:") && provider)?.provider?.urn;
+  return { kind: "Stack", namespace: undefined, name: "", urn, cluster };
 }

@@ -7,6 +7,7 @@ import {
   type PodTemplate,
   type Resource,
 } from "./objects.ts";
+import { redacted } from "./properties.ts";
 import { Notes, type Value } from "./value.ts";
 
 const isRead: KindFilter = (group, kind) => isChecked(group, kind) || mayCreatePods(group, kind);
@@ -17,9 +18,9 @@ export function checkedObjectsOf(resource: Resource): readonly KubernetesObject[
   if (objects.every(({ group, kind }) => isChecked(group, kind))) return objects;
   return objects.flatMap((object) => {
     if (isChecked(object.group, object.kind)) return [object];
-    return templatesIn(object).map(({ metadata, spec }) => {
+    return templatesIn(object).map(({ id, metadata, spec }) => {
       const notes = new Notes();
-      return { ...object, notes, template: { metadata: metadata.withNotes(notes), spec: spec.withNotes(notes) } };
+      return { ...object, notes, template: { id, metadata: metadata.withNotes(notes), spec: spec.withNotes(notes) } };
     });
   });
 }
@@ -31,7 +32,7 @@ export function checkedObjectsOf(resource: Resource): readonly KubernetesObject[
 export function templatesIn({ group, kind, value }: KubernetesObject): readonly PodTemplate[] {
   const root = value.withNotes(new Notes());
   const start = copiesTemplate(group, kind) ? root : root.asPartial();
-  return ["spec", "template"].flatMap((key) => search(start.get(key), start, 0));
+  return ["spec", "template"].flatMap((key) => search(start.get(key), start, [key]));
 }
 
 const maxDepth = 16;
@@ -39,12 +40,19 @@ const maxDepth = 16;
 /** A chart gives its values any meaning. */
 const chartValues = ["values", "valuesObject"];
 
-function search(value: Value, holder: Value, depth: number): readonly PodTemplate[] {
-  if (depth > maxDepth) return [];
-  if (value.isList) return value.items().flatMap((item) => search(item, item, depth + 1));
+function search(value: Value, holder: Value, path: readonly string[]): readonly PodTemplate[] {
+  if (path.length > maxDepth + 1) return [];
+  if (value.isList) return value.items().flatMap((item) => search(item, item, [...path, nameOf(item)]));
   if (!value.isMap) return [];
-  if (hasContainers(value)) return [{ metadata: holder.get("metadata"), spec: value }];
-  return value.entries().flatMap(([key, child]) => (chartValues.includes(key) ? [] : search(child, value, depth + 1)));
+  if (hasContainers(value)) return [{ id: path.join("."), metadata: holder.get("metadata"), spec: value }];
+  return value
+    .fields()
+    .flatMap(([key, child]) => (chartValues.includes(key) ? [] : search(child, value, [...path, key])));
+}
+
+function nameOf(item: Value): string {
+  const name = item.get("name");
+  return name.isSecret ? redacted : (name.text() ?? "*");
 }
 
 function hasContainers(spec: Value): boolean {

@@ -1,4 +1,5 @@
 import { printable } from "./printable.ts";
+import { derivedFrom } from "./secrets.ts";
 import { Notes, Value } from "./value.ts";
 
 /** The parts of a Pulumi resource that policies use; both resource and stack policies receive them. */
@@ -9,7 +10,7 @@ export interface Resource {
   /** Pulumi's name, not the object's. */
   readonly name: string;
   readonly props: unknown;
-  readonly provider?: { readonly props: unknown };
+  readonly provider?: { readonly urn?: string; readonly name?: string; readonly props: unknown };
 }
 
 /** A Kubernetes object that a resource creates. */
@@ -24,8 +25,10 @@ export interface KubernetesObject {
   readonly name: string;
   /** Undefined if unknown, for example if the API server or Pulumi generates it. */
   readonly knownName: string | undefined;
-  /** `NAME-*` if Pulumi appends a random suffix, which changes when the object is replaced. */
+  /** `NAME-*` if Pulumi or the API server appends a random suffix, which changes when the object is replaced. */
   readonly namePattern?: string;
+  /** The name of its provider resource. */
+  readonly provider?: string;
   /** The pod template to check, if the object is a custom resource. */
   readonly template?: PodTemplate;
   /** The object is a patch: a field that it omits is not unset. */
@@ -38,6 +41,8 @@ export interface KubernetesObject {
 export interface PodTemplate {
   readonly metadata: Value;
   readonly spec: Value;
+  /** In a custom resource: the path of the spec, with the names of list items in place of their positions. */
+  readonly id?: string;
 }
 
 interface ResourceType {
@@ -170,14 +175,19 @@ function memberType(item: Value, list: ResourceType): ResourceType {
 function objectAt({ value, type, notes }: Member, resource: Resource): KubernetesObject {
   const metadata = isRelease(type) ? value : value.get("metadata");
   const name = metadata.get("name").textIfKnown();
+  const prefix = metadata.get("generateName").textIfKnown();
+  // The API server shortens the prefix to make room for its five characters.
+  const isGenerated = prefix && (name === undefined || name.slice(0, -5) === prefix.slice(0, 58));
+  if (isGenerated && name !== undefined) derivedFrom(prefix, name);
   return {
     urn: resource.urn,
+    provider: resource.provider?.name,
     group: type.group,
     kind: type.kind,
     namespace: namespaceOf(metadata, resource),
-    name: name ?? metadata.get("generateName").textIfKnown() ?? resource.name,
+    name: name ?? prefix ?? resource.name,
     knownName: name,
-    namePattern: isAutoNamed(metadata) ? `${resource.name}-*` : undefined,
+    namePattern: isAutoNamed(metadata) ? `${resource.name}-*` : isGenerated ? `${prefix}*` : undefined,
     partial: type.form === "patch",
     value,
     notes,

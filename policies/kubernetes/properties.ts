@@ -3,8 +3,8 @@ import { types } from "node:util";
 
 export const UNKNOWN = Symbol("unknown");
 
-/** Replaces a secret of any type in an exported state if it cannot be decrypted. */
-const redacted = "[secret]";
+/** Stands for a secret: in findings, and for one of any type in a state that Pulumi cannot decrypt. */
+export const redacted = "[secret]";
 
 /** A boolean, number, string, list, asset, archive and object that is unknown in a preview. */
 const unknownMarkers: ReadonlySet<unknown> = new Set([
@@ -31,14 +31,20 @@ export function withoutProxy(props: unknown): unknown {
   return types.isProxy(props) ? ((props as Record<string, unknown>).__getSpecialProxyTarget ?? props) : props;
 }
 
-function isSecret(raw: unknown): raw is { value: unknown } {
-  return isPlainObject(raw) && raw["4dabf18193072939515e22adb298388d"] === "1b47061264138c4ac30d75fd1eb44270";
+const signatureKey = "4dabf18193072939515e22adb298388d";
+export const secretSignature = "1b47061264138c4ac30d75fd1eb44270";
+
+export function isSecret(raw: unknown): raw is { value: unknown } {
+  return isPlainObject(raw) && raw[signatureKey] === secretSignature;
 }
 
-/** Reads a property; of a secret, its content. */
-export function readProperty(holder: object, key: string | number): unknown {
-  const raw = (holder as Record<string | number, unknown>)[key];
-  return isSecret(raw) ? readProperty(raw, "value") : raw;
+export function asSecret(value: unknown): unknown {
+  return { [signatureKey]: secretSignature, value };
+}
+
+/** The value itself; of a secret, its content. */
+export function contentOf(raw: unknown): unknown {
+  return isSecret(raw) ? contentOf(raw.value) : raw;
 }
 
 /** Sets a property. A secret stays a secret. */

@@ -1,5 +1,16 @@
+import { merge } from "./merge.ts";
 import { printable } from "./printable.ts";
-import { isPlainObject, isUnknownValue, readProperty, UNKNOWN, withoutProxy, writeProperty } from "./properties.ts";
+import {
+  contentOf,
+  isPlainObject,
+  isSecret,
+  isUnknownValue,
+  redacted,
+  UNKNOWN,
+  withoutProxy,
+  writeProperty,
+} from "./properties.ts";
+import { noteSecret, type Secrecy } from "./secrets.ts";
 
 /** The values of one resource that could not be read. */
 export class Notes {
@@ -17,13 +28,26 @@ export class Notes {
  * value does not hide other violations. In a partial object (a patch) an omitted value is also unknown.
  */
 export class Value {
+  /** As Pulumi sent it, with the markers of secrets. */
+  readonly marked: unknown;
   private readonly raw: unknown;
+  private readonly secrecy: Secrecy | undefined;
   private readonly notes: Notes;
   private readonly partial: boolean;
   private readonly parent: Value | undefined;
   private readonly key: string | number;
 
-  private constructor(raw: unknown, notes: Notes, partial: boolean, parent: Value | undefined, key: string | number) {
+  private constructor(
+    marked: unknown,
+    notes: Notes,
+    partial: boolean,
+    parent: Value | undefined,
+    key: string | number,
+  ) {
+    const isWhole = isSecret(marked);
+    const raw = isWhole ? contentOf(marked) : marked;
+    this.marked = marked;
+    this.secrecy = isWhole ? "whole" : parent?.secrecy && "part";
     this.raw = raw === null ? undefined : isUnknownValue(raw) ? UNKNOWN : raw;
     this.notes = notes;
     this.partial = partial;
@@ -52,6 +76,10 @@ export class Value {
     return this.raw === UNKNOWN;
   }
 
+  get isSecret(): boolean {
+    return this.secrecy !== undefined;
+  }
+
   /** Part of a patch, which may omit any field. */
   get isPartial(): boolean {
     return this.partial;
@@ -78,17 +106,17 @@ export class Value {
 
   /** The same value, with separate notes for everything read through it. */
   withNotes(notes: Notes): Value {
-    return new Value(this.raw, notes, this.partial, this.parent, this.key);
+    return new Value(this.marked, notes, this.partial, this.parent, this.key);
   }
 
   /** The same value as part of a complete object, in which omitted values are unset. Its notes are discarded. */
   asComplete(): Value {
-    return new Value(this.raw, new Notes(), false, this.parent, this.key);
+    return new Value(this.marked, new Notes(), false, this.parent, this.key);
   }
 
   /** The same value as part of a patch. */
   asPartial(): Value {
-    return new Value(this.raw, this.notes, true, this.parent, this.key);
+    return new Value(this.marked, this.notes, true, this.parent, this.key);
   }
 
   /**
@@ -96,7 +124,7 @@ export class Value {
    * uncertain whether the patch applies to this object, every value that it sets becomes unknown.
    */
   patchedWith(patch: Value, isCertain: boolean): Value {
-    return Value.root(merge(this.raw, patch.raw, "", isCertain), this.notes, { partial: this.partial });
+    return new Value(merge(this.marked, patch.marked, "", isCertain), this.notes, this.partial, this.parent, this.key);
   }
 
   /** Unknown, or omitted in a partial object. */
@@ -126,10 +154,17 @@ export class Value {
   }
 
   integer(assume?: number): number | undefined {
-    return this.decode("an integer", assume, (raw) => (Number.isSafeInteger(raw) ? (raw as number) : undefined));
+    return this.noted(
+      this.decode("an integer", assume, (raw) => (Number.isSafeInteger(raw) ? (raw as number) : undefined)),
+    );
   }
 
   text(assume?: string): string | undefined {
+    return this.key === "kind" ? this.content(assume) : this.noted(this.content(assume));
+  }
+
+  /** A text that no finding may quote, such as a password. Hiding it where it matches a name would give it away. */
+  content(assume?: string): string | undefined {
     return this.decode("a string", assume, (raw) => (typeof raw === "string" ? raw : undefined));
   }
 
@@ -140,9 +175,10 @@ export class Value {
 
   /** A port number or a port name. */
   integerOrText(): number | string | undefined {
-    return this.decode("an integer or a string", undefined, (raw) =>
+    const port = this.decode("an integer or a string", undefined, (raw) =>
       typeof raw === "string" || Number.isSafeInteger(raw) ? (raw as number | string) : undefined,
     );
+    return this.noted(port);
   }
 
   items(): readonly Value[] {
@@ -158,6 +194,13 @@ export class Value {
 
   /** The values of a map, by key. */
   entries(): readonly (readonly [string, Value])[] {
+    const entries = this.fields();
+    if (this.isSecret) for (const [key] of entries) noteSecret(key, "part");
+    return entries;
+  }
+
+  /** The values of an object whose keys are the API's, and so no secrets. */
+  fields(): readonly (readonly [string, Value])[] {
     const map = this.decode("an object", undefined, (raw) => (isPlainObject(raw) ? raw : undefined));
     return map === undefined ? [] : Object.keys(map).map((key) => [key, this.property(key)] as const);
   }
@@ -184,8 +227,8 @@ export class Value {
     if (this.raw !== undefined) return isPlainObject(this.raw) ? this.raw : undefined;
     const holder = typeof this.key === "string" ? this.parent?.writable() : undefined;
     if (holder === undefined) return undefined;
-    writeProperty(holder, String(this.key), readProperty(holder, this.key) ?? {});
-    return readProperty(holder, this.key) as Record<string, unknown>;
+    writeProperty(holder, String(this.key), contentOf(holder[this.key]) ?? {});
+    return contentOf(holder[this.key]) as Record<string, unknown>;
   }
 
   /** Whether this value or a noted value below it is unknown. */
@@ -204,7 +247,13 @@ export class Value {
   get shown(): string {
     if (this.raw === undefined) return "not set";
     if (this.raw === UNKNOWN) return "unknown";
+    if (this.isSecret) return redacted;
     return typeof this.raw === "object" ? "set" : printable(JSON.stringify(this.raw).slice(0, 100));
+  }
+
+  private noted<T extends string | number | undefined>(read: T): T {
+    if (this.secrecy !== undefined && read !== undefined && read === this.raw) noteSecret(String(read), this.secrecy);
+    return read;
   }
 
   private property(key: string): Value {
@@ -215,13 +264,12 @@ export class Value {
       this.noteMalformed("an object");
       return new Value(undefined, this.notes, this.partial, this, key);
     }
-    return new Value(Object.hasOwn(raw, key) ? readProperty(raw, key) : undefined, this.notes, this.partial, this, key);
+    return new Value(Object.hasOwn(raw, key) ? raw[key] : undefined, this.notes, this.partial, this, key);
   }
 
   private element(list: readonly unknown[], index: number): Value {
-    const raw = readProperty(list, index);
-    const element = new Value(raw, this.notes, this.partial, this, index);
-    if (raw === null || raw === undefined) element.noteMalformed("a value");
+    const element = new Value(list[index], this.notes, this.partial, this, index);
+    if (!element.isSet) element.noteMalformed("a value");
     return element;
   }
 
@@ -242,54 +290,13 @@ export class Value {
   }
 
   private noteMalformed(expected: string): void {
-    const found = this.raw === undefined ? "null" : Array.isArray(this.raw) ? "a list" : describe(this.raw);
+    const found = this.raw === undefined ? "null" : Array.isArray(this.raw) ? "a list" : this.description;
     this.notes.malformed.set(this.path, `${found}, but the API expects ${expected}`);
   }
-}
 
-/** The API server merges these lists by these fields of their items, and replaces all other lists. */
-const mergeKeys: Readonly<Record<string, readonly string[]>> = {
-  containers: ["name"],
-  initContainers: ["name"],
-  ephemeralContainers: ["name"],
-  ports: ["port", "containerPort", "protocol"],
-};
-
-function merge(base: unknown, patch: unknown, key: string, isCertain: boolean): unknown {
-  if (patch === undefined || patch === null || isUnknownValue(base)) return base;
-  if (isPlainObject(base ?? {}) && isPlainObject(patch)) {
-    const merged: Record<string, unknown> = {};
-    for (const name of Object.keys(base ?? {})) merged[name] = readProperty(base as object, name);
-    for (const name of Object.keys(patch))
-      merged[name] = merge(merged[name], readProperty(patch, name), name, isCertain);
-    return merged;
+  private get description(): string {
+    const type = typeof this.raw;
+    if (type === "object") return "an object";
+    return `the ${type} ${this.isSecret ? redacted : printable(String(this.raw).slice(0, 60))}`;
   }
-  if (!isCertain) return base === patch ? base : UNKNOWN;
-  const keys = mergeKeys[key];
-  return keys !== undefined && Array.isArray(base) && Array.isArray(patch) ? mergeLists(base, patch, keys) : patch;
-}
-
-function mergeLists(base: readonly unknown[], patch: readonly unknown[], keys: readonly string[]): unknown {
-  const merged = base.map((_, index) => readProperty(base, index));
-  for (let index = 0; index < patch.length; index += 1) {
-    const item = readProperty(patch, index);
-    const identity = identityOf(item, keys);
-    const others = merged.map((other) => identityOf(other, keys));
-    if (identity === undefined || others.includes(undefined)) return UNKNOWN;
-    const at = others.indexOf(identity);
-    if (at < 0) merged.push(item);
-    else merged[at] = merge(merged[at], item, "", true);
-  }
-  return merged;
-}
-
-function identityOf(item: unknown, keys: readonly string[]): string | undefined {
-  if (!isPlainObject(item)) return undefined;
-  const values = keys.map((key) => readProperty(item, key) ?? (key === "protocol" ? "TCP" : null));
-  return values.some(isUnknownValue) ? undefined : JSON.stringify(values);
-}
-
-function describe(raw: unknown): string {
-  const type = typeof raw;
-  return type === "object" ? "an object" : `the ${type} ${printable(String(raw).slice(0, 60))}`;
 }

@@ -24,7 +24,7 @@ export interface Namespaces {
 
 /** A stack with the pods that each policy and peer selects. */
 export class NetworkModel extends NetworkStack {
-  private readonly withUnknownNamespace: readonly NetworkPolicy[];
+  readonly withUnknownNamespace: readonly NetworkPolicy[];
   private readonly selected = new Map<string, Selection>();
   private readonly matchingNamespaces = new Map<string, Namespaces>();
   private readonly byLabel = new Map<string, Workload[]>();

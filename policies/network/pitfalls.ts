@@ -1,4 +1,5 @@
 import { title } from "../kubernetes/objects.ts";
+import { withoutSecrets } from "../kubernetes/secrets.ts";
 import type { Endpoint, Namespace } from "./endpoints.ts";
 import { namedNamespace, podsOf, type NetworkModel } from "./model.ts";
 import { directions, isAddress, isPods, type NetworkPolicy, type Peer, type PodPeer, type Rule } from "./objects.ts";
@@ -106,7 +107,7 @@ function* ownNamespaceOnly(model: NetworkModel, policy: NetworkPolicy, peer: Pod
     message:
       `${title(policy.object)} (${peer.path}) selects pods in its own namespace only, where no pod has ` +
       `${showSelector(podsOf(peer))}; namespace ${there.name} has some.`,
-    fix: `add namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ${there.name}}} to that peer`,
+    fix: `add namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ${withoutSecrets(there.name)}}} to that peer`,
   };
   const isIntendedFor = (pods: Endpoint) => pods.isSelectedBy(podsOf(peer)) !== "no";
   yield { ...(certain && isLost === "yes" && { found }), misreadPeers: [peer], isIntendedFor };
@@ -140,7 +141,7 @@ function* missingNamespaceLabel(model: NetworkModel, policy: NetworkPolicy, peer
       message:
         `${title(policy.object)} (${peer.path}) selects namespaces by the label ${key}=${name}, ` +
         `which namespace ${name} does not have.`,
-      fix: `select it by kubernetes.io/metadata.name: ${name}, which every namespace has, or add the label to it`,
+      fix: `select it by kubernetes.io/metadata.name: ${withoutSecrets(named.name)}, which every namespace has, or add the label to it`,
     };
     const isCertain = model.unnamedNamespaces.length === 0 && possible.every(({ object }) => object === undefined);
     const isIntendedFor = (pods: Endpoint) => pods.namespace === named && pods.isSelectedBy(podsOf(peer)) !== "no";

@@ -1,10 +1,12 @@
+import type { Subject } from "../crossguard/exemption.ts";
 import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import { Reporter, type PolicyFacts } from "../crossguard/report.ts";
 import { levelSchema, schemaOf, weakest, type ViolationLevel } from "../crossguard/settings.ts";
+import { byCluster, stackOf } from "../crossguard/stack-policy.ts";
 import { groupBy } from "../kubernetes/group-by.ts";
-import type { Resource } from "../kubernetes/objects.ts";
 import { NetworkModel } from "./model.ts";
+import { narrowingOf } from "./narrowing.ts";
 import type { NetworkSettings, RuleContext } from "./rule.ts";
 import { networkRules } from "./rules/index.ts";
 
@@ -39,7 +41,7 @@ const facts: PolicyFacts = {
   ),
 };
 
-/** Checks all network policies of a stack against all its workloads, on one model. */
+/** Checks all network policies of a stack against all its workloads, on one model for each cluster. */
 export function network(shared: SharedExemptions): PackPolicy {
   return {
     ...facts,
@@ -47,15 +49,17 @@ export function network(shared: SharedExemptions): PackPolicy {
     remediationSteps: "Each violation ends with its fix.",
     url: "https://kubernetes.io/docs/concepts/services-networking/network-policies/",
     validateStack: (args, report) => {
-      // The engine's order varies, and texts that list objects must not: a baseline holds them.
-      const model = new NetworkModel(args.resources.toSorted((a, b) => (a.urn < b.urn ? -1 : 1)));
       const reporter = new Reporter<NetworkSettings>(facts, args.getConfig(), shared, report);
-      validate(model, reporter, stackOf(args.resources));
+      for (const resources of byCluster(args.resources, reporter)) {
+        // The engine's order varies, and texts that list objects must not: a baseline holds them.
+        const model = new NetworkModel(resources.toSorted((a, b) => (a.urn < b.urn ? -1 : 1)));
+        validate(model, reporter, stackOf(resources));
+      }
     },
   };
 }
 
-function validate(model: NetworkModel, reporter: Reporter<NetworkSettings>, stack: string): void {
+function validate(model: NetworkModel, reporter: Reporter<NetworkSettings>, stack: Subject): void {
   const undecided = new Map<string, Undecided>();
   const elsewhere: RuleContext["elsewhere"] = (value, namespace, atMost) =>
     undecided.set(value, { value, namespace, atMost });
@@ -66,6 +70,7 @@ function validate(model: NetworkModel, reporter: Reporter<NetworkSettings>, stac
       reporter.report(subject, {
         ...finding,
         control: id,
+        isWithin: narrowingOf(id),
         why,
         fix,
         ...(level && { level }),
@@ -84,8 +89,7 @@ interface Undecided {
 }
 
 /** One list for each level that the namespaces have. */
-function reportElsewhere(all: Iterable<Undecided>, reporter: Reporter<NetworkSettings>, urn: string): void {
-  const stack = { kind: "Stack", namespace: undefined, name: "", urn };
+function reportElsewhere(all: Iterable<Undecided>, reporter: Reporter<NetworkSettings>, stack: Subject): void {
   const [control, level] = ["elsewhere", reporter.settings.elsewhere ?? "advisory"] as const;
   const byLevel = groupBy(all, ({ namespace, atMost }) =>
     weakest(reporter.levelOf(stack, { control, level, namespace }), atMost),
@@ -98,6 +102,7 @@ function reportElsewhere(all: Iterable<Undecided>, reporter: Reporter<NetworkSet
       details: items.map(({ value }) => value),
       // Without positions, which change when rules are reordered.
       values: items.map(({ value }) => value.replace(/\[\d+\]/g, "")),
+      isWithin: narrowingOf(control),
       why: "Objects that this pack cannot see may allow or deny connections.",
       fix: 'check these in the cluster, or hide this report with network.elsewhere: "disabled"',
     });
@@ -109,8 +114,4 @@ export function noteUnreadPolicies(model: NetworkModel, elsewhere: RuleContext["
   for (const what of model.unreadPolicies) elsewhere(what, undefined);
   for (const { name, unreadPolicies } of model.namespaces.values())
     for (const what of unreadPolicies) elsewhere(what, name);
-}
-
-function stackOf(resources: readonly Resource[]): string {
-  return resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.urn ?? "";
 }

@@ -3,7 +3,7 @@ import type { Value } from "../kubernetes/value.ts";
 import { unknownLabel, Labels, generatedValue, type LabelValue } from "./labels.ts";
 import { allOf, not, verdict, type Verdict } from "./verdict.ts";
 
-type Operator = "In" | "NotIn" | "Exists" | "DoesNotExist";
+export type Operator = "In" | "NotIn" | "Exists" | "DoesNotExist";
 
 interface Requirement {
   readonly key: string;

@@ -4,6 +4,7 @@ import { podTemplateOf } from "../kubernetes/pods.ts";
 import { applyPatches } from "../network/patches.ts";
 import type { Level } from "./check.ts";
 import { activeChecks, evaluate } from "./evaluate.ts";
+import { withExtent } from "./extent.ts";
 import { occurrencesOf } from "./occurrences.ts";
 import type { Pod } from "./pod.ts";
 import { readPod } from "./read-pod.ts";
@@ -63,5 +64,7 @@ function isReported(
   return activeChecks(level, minor)
     .filter(({ check }) => check.id === control || check.overrides?.includes(control))
     .filter(({ check }) => reporter.levelOf(object, { control: check.id }) !== "disabled")
-    .some(({ check, rule }) => occurrencesOf(pod, rule).some((each) => !reporter.isExempt(object, check.id, each)));
+    .some(({ check, rule }) =>
+      occurrencesOf(pod, rule).some((each) => !reporter.isExempt(object, check.id, withExtent(each, pod, check))),
+    );
 }

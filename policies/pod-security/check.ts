@@ -15,6 +15,8 @@ export interface Check {
   readonly versions: Readonly<Record<string, Rule>>;
   /** Baseline checks that this check replaces where it applies. */
   readonly overrides?: readonly string[];
+  /** It blocks only if `controls` names it. */
+  readonly isAdvisory?: boolean;
 }
 
 export type Rule = (pod: Pod) => Violation | undefined;

@@ -1,3 +1,4 @@
+import type { Accepted } from "../crossguard/exemption.ts";
 import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import type { Reporter } from "../crossguard/report.ts";
@@ -73,11 +74,27 @@ function judgeMode(object: KubernetesObject, mode: Mode, reporter: Reporter<PodS
       fix: `${name}-version: ${required}`,
       value: `${mode}-version=${versionText ?? ""}`,
     });
-  reporter.reportEach(object, problems, (some) => ({
-    message: `${title(object)}: ${some.map(({ is }) => is).join(", and ")}.`,
-    why: "These labels turn on Pod Security admission, with rules that a cluster upgrade does not change.",
-    fix: `set the ${some.length === 1 ? "label" : "labels"} ${some.map(({ fix }) => fix).join(" and ")}`,
-  }));
+  reporter.reportEach(
+    object,
+    problems.map((problem) => ({ ...problem, isWithin })),
+    (some) => ({
+      message: `${title(object)}: ${some.map(({ is }) => is).join(", and ")}.`,
+      why: "These labels turn on Pod Security admission, with rules that a cluster upgrade does not change.",
+      fix: `set the ${some.length === 1 ? "label" : "labels"} ${some.map(({ fix }) => fix).join(" and ")}`,
+    }),
+  );
+}
+
+/** Whether a label, as `mode=level` or `mode-version=version`, is at least as strict as an accepted one. */
+function isWithin(accepted: Accepted, value: string): boolean {
+  if (accepted.control !== "pod-security-namespace") return false;
+  const [[label, now = ""], [acceptedLabel, before = ""]] = [value.split("="), accepted.value.split("=")];
+  const wasOff = before === "" || before === "privileged";
+  if (!label?.endsWith("-version")) return label === acceptedLabel && wasOff && now === "baseline";
+  const minorOf = (version: string) =>
+    /^(latest)?$/.test(version) ? Infinity : Number(/^v1\.(\d+)$/.exec(version)?.[1]);
+  if (label === acceptedLabel) return minorOf(now) >= minorOf(before);
+  return label === `${acceptedLabel}-version` && wasOff && Number.isFinite(minorOf(now));
 }
 
 function levelProblem(level: string | undefined, least: Level, label: string): string | undefined {

@@ -34,6 +34,7 @@ export interface ContainerSecurityContext extends SecurityContext {
   readonly privileged: boolean;
   readonly allowPrivilegeEscalation: boolean | undefined;
   readonly procMount: string | undefined;
+  readonly cgroupMountMode: string | undefined;
   readonly addedCapabilities: readonly string[];
   readonly droppedCapabilities: readonly string[];
 }
@@ -49,6 +50,8 @@ export interface Container {
   readonly name: string;
   readonly image: string | undefined;
   readonly securityContext: ContainerSecurityContext;
+  readonly hostCgroupNamespace: boolean;
+  readonly mounts: readonly { readonly volume: string | undefined; readonly readOnly: boolean }[];
   readonly hostPorts: readonly { readonly path: string; readonly port: number }[];
   /** The `host` fields of probes and lifecycle handlers. */
   readonly handlerHosts: readonly { readonly path: string; readonly host: string }[];

@@ -11,6 +11,7 @@ import { checkAdmission } from "./admission.ts";
 import type { Check, Violation } from "./check.ts";
 import { checks } from "./checks/index.ts";
 import { activeChecks, type ActiveCheck } from "./evaluate.ts";
+import { withExtent } from "./extent.ts";
 import { narrowed, occurrencesOf } from "./occurrences.ts";
 import type { Pod } from "./pod.ts";
 import { readPod } from "./read-pod.ts";
@@ -72,7 +73,7 @@ function validate(object: KubernetesObject, reporter: Reporter<PodSecuritySettin
     const report = (of: Pod, { check, rule }: ActiveCheck, adapt = (finding: Finding) => finding) => {
       const whole = rule(of);
       if (whole === undefined) return;
-      const all = occurrencesOf(of, rule);
+      const all = occurrencesOf(of, rule).map((each) => withExtent(each, of, check));
       reporter.reportEach(object, all, (some) =>
         adapt(describe(object, standard, some === all ? whole : narrowed(whole, of, rule, some), check)),
       );
@@ -102,6 +103,7 @@ function describe(object: KubernetesObject, standard: string, violation: Violati
   const { reason, detail, fields } = violation;
   return {
     control: check.id,
+    level: check.isAdvisory ? "advisory" : undefined,
     message: `${title(object)} would violate PodSecurity "${standard}": ${reason} (${detail})`,
     details: fields.map(({ path, value }) => `${path}: ${value}`),
     why: check.why,

@@ -1,6 +1,7 @@
 import { posix } from "node:path";
 import type { PodTemplate } from "../kubernetes/objects.ts";
 import { containerName, containersOf, type ContainerList } from "../kubernetes/pods.ts";
+import { derivedFrom } from "../kubernetes/secrets.ts";
 import { Notes, type Value } from "../kubernetes/value.ts";
 import type { Container, ContainerSecurityContext, Pod, PodSecurityContext, SecurityContext, Volume } from "./pod.ts";
 
@@ -29,11 +30,14 @@ export function readPod(template: PodTemplate): Pod {
   };
 }
 
-/** Notes unknown annotations only if a check reads them. */
+/** The annotations that checks read. Of the others, only a wrong type is noted. */
 function readAnnotations(annotations: Value): ReadonlyMap<string, string> {
   const known = new Map<string, string>();
   for (const [key, value] of annotations.entries()) {
-    if (value.isUnknown && !/^(container\.)?(seccomp|apparmor)\.security\./.test(key)) continue;
+    if (!/^(container\.)?(seccomp|apparmor)\.security\./.test(key)) {
+      if (!value.isUnknown) value.content();
+      continue;
+    }
     const text = value.text();
     if (text !== undefined) known.set(key, text);
   }
@@ -46,6 +50,8 @@ function readContainer(container: Value, list: ContainerList, hostNetwork: boole
     name: containerName(container),
     image: container.get("image").textIfKnown(),
     securityContext: readContainerSecurityContext(container.get("securityContext")),
+    hostCgroupNamespace: container.get("hostCgroupNamespace").flag(false) ?? false,
+    mounts: readMounts(container.get("volumeMounts")),
     hostPorts: readHostPorts(container, hostNetwork && list !== "ephemeralContainers"),
     handlerHosts: handlers(container).flatMap((handler) => {
       const host = handler.get("host");
@@ -53,6 +59,15 @@ function readContainer(container: Value, list: ContainerList, hostNetwork: boole
       return name === "" ? [] : [{ path: host.path, host: name }];
     }),
   };
+}
+
+/** No verdict depends on mounts, so nothing is noted about them. */
+function readMounts(mounts: Value): Container["mounts"] {
+  if (!mounts.isSet) return [];
+  return mounts
+    .withNotes(new Notes())
+    .items()
+    .map((mount) => ({ volume: mount.get("name").content(), readOnly: mount.get("readOnly").flag() ?? false }));
 }
 
 /** In a pod on the host network the API server defaults `hostPort` to `containerPort`. */
@@ -111,6 +126,7 @@ function readContainerSecurityContext(context: Value): ContainerSecurityContext 
     privileged: context.get("privileged").flag(false) ?? false,
     allowPrivilegeEscalation: context.get("allowPrivilegeEscalation").flag(false),
     procMount: context.get("procMount").text(),
+    cgroupMountMode: context.get("cgroupOptions", "mountMode").text(),
     addedCapabilities: context
       .get("capabilities", "add")
       .items()
@@ -133,11 +149,11 @@ function readVolume(volume: Value): Volume {
   // No verdict depends on the path, so nothing is noted about it.
   const hostPath = source.isSet ? source.withNotes(new Notes()).get("path").text() : undefined;
   return {
-    hostPath: hostPath && posix.normalize(hostPath),
+    hostPath: hostPath && derivedFrom(hostPath, posix.normalize(hostPath)),
     path: volume.path,
     name: volume.get("name").textIfKnown() ?? "",
     sources: volume
-      .entries()
+      .fields()
       .filter(([key, source]) => key !== "name" && source.isSet && !source.isUnknown && source.isObject())
       .map(([key]) => key),
   };

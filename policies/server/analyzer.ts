@@ -2,7 +2,7 @@ import type { ReportViolation } from "@pulumi/policy";
 import * as proto from "@pulumi/pulumi/proto/analyzer_pb";
 import type { PackPolicy } from "../crossguard/policy.ts";
 import type { Violation } from "../crossguard/send.ts";
-import { rejectUnknownPolicies } from "../crossguard/settings.ts";
+import { namespacesOfAll, readAll, rejectUnknownPolicies } from "../crossguard/settings.ts";
 import { infoOf, severityOf, structOf } from "./info.ts";
 import { decodeResource, decodeStack } from "./requests.ts";
 
@@ -26,14 +26,19 @@ export class Analyzer {
     this.configure(new proto.ConfigureAnalyzerRequest());
   }
 
-  /** The engine has already applied `all` to each policy. */
+  /** The engine has already applied the level of `all` to each policy, but not its `namespaces`. */
   configure(request: proto.ConfigureAnalyzerRequest): void {
     const configs = request.getPolicyconfigMap();
     rejectUnknownPolicies([...configs.keys()], this.policies);
+    const all = configs.get("all");
+    const namespaces = readAll(all?.getProperties()?.toJavaScript() ?? {});
+    const isOptIn = namespaces !== undefined && all?.getEnforcementlevel() === DISABLED;
     this.enabled = this.policies.flatMap((policy) => {
       const config = configs.get(policy.name);
-      const level = config?.getEnforcementlevel() ?? ADVISORY;
-      const settings = config?.getProperties()?.toJavaScript() ?? {};
+      const given = config?.getEnforcementlevel() ?? ADVISORY;
+      const [level, ofAll] =
+        isOptIn && given === DISABLED ? [ADVISORY, { "*": "disabled", ...namespaces }] : [given, namespaces];
+      const settings = { ...config?.getProperties()?.toJavaScript(), [namespacesOfAll]: ofAll };
       return level === DISABLED ? [] : [{ policy, level, getConfig: <T>() => settings as T }];
     });
   }

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { Policy } from "@pulumi/policy";
 import * as proto from "@pulumi/pulumi/proto/analyzer_pb";
 import { Struct, type JavaScriptValue } from "google-protobuf/google/protobuf/struct_pb";
+import { packName } from "../crossguard/records.ts";
 
 export function structOf(value: unknown): Struct {
   return Struct.fromJavaScript(value as Record<string, JavaScriptValue>);
@@ -23,14 +24,17 @@ export function severityOf({ severity }: Policy): proto.PolicySeverity {
 export function infoOf(policies: readonly Policy[]): proto.AnalyzerInfo {
   // This file runs in bin/server/.
   const { version } = JSON.parse(readFileSync(join(__dirname, "../../package.json"), "utf8")) as { version: string };
-  return new proto.AnalyzerInfo()
-    .setName("kubernetes-policies")
+  const info = new proto.AnalyzerInfo()
+    .setName(packName)
     .setVersion(version)
     .setDisplayname("Kubernetes: Pod Security and default-deny networking")
     .setDescription("Restricted Pod Security and default-deny networking for any stack, in any language.")
     .setProvider("kubernetes")
     .setSupportsconfig(true)
     .setPoliciesList(policies.map(describe));
+  // Otherwise the engine fails on an `all` that has `namespaces` but no level.
+  info.getInitialconfigMap().set("all", new proto.PolicyConfig().setEnforcementlevel(proto.EnforcementLevel.ADVISORY));
+  return info;
 }
 
 function describe(policy: Policy): proto.PolicyInfo {

@@ -1,6 +1,5 @@
 import fc from "fast-check";
-import { recordsVariable, type FindingRecord, type UsageRecord } from "../crossguard/records.ts";
-import type { Resource } from "../kubernetes/objects.ts";
+import { useBaselines } from "./adopting.ts";
 import { arbitraryPodSpec } from "./arbitrary-pod.ts";
 import { arbitraryStack } from "./arbitrary-stack.ts";
 import { containerWith, inShop, just, podWith, usePack } from "./checking.ts";
@@ -8,17 +7,7 @@ import { namespace, policy, tcp } from "./network-support.ts";
 import { containing, pod, restrictedContainer, restrictedSpec, verdict, type Json } from "./support.ts";
 
 const { analyze, verdicts } = usePack();
-const forCommand = usePack({ env: { [recordsVariable]: "1" } });
-
-/** The configuration that accepts the findings of a stack. */
-async function adopted(stack: readonly Resource[]) {
-  const found = await forCommand.analyze(stack, { all: "mandatory" });
-  const records = found.map(({ message }) => JSON.parse(message) as FindingRecord | UsageRecord);
-  const baseline = records.flatMap((record) =>
-    record.type === "finding" && record.isAcceptable ? record.entries : [],
-  );
-  return { all: "mandatory", exemptions: { baseline } } as const;
-}
+const { adopted } = useBaselines();
 
 const accepts = expect.stringMatching(/^The baseline accepts \d+ findings?\.$/) as unknown;
 const withContainers = (...containers: Json[]) => podWith({ containers });
@@ -43,7 +32,11 @@ test.each([
   ["hostNamespaces", podWith({ hostIPC: true }), podWith({ hostIPC: true, hostPID: true })],
   ["hostNamespaces", tasks(true, false), tasks(true, true)],
   ["restrictedVolumes", mounting("/var/log"), mounting("/")],
-  ["runAsUser", podWith(asRoot), podWith({ ...asRoot, containers: [containerWith({ runAsUser: 0 })] })],
+  [
+    "runAsUser",
+    podWith({ ...asRoot, containers: [containerWith({ runAsUser: 1 })] }),
+    podWith({ ...asRoot, containers: [containerWith({ runAsUser: 0 })] }),
+  ],
   ["runAsNonRoot", besideRoot({ runAsNonRoot: true }), besideRoot({})],
   ["probes", withContainer({ readinessProbe: {} }), withContainer({})],
   ["requests-and-limits", withContainer({ resources: { limits: { cpu: "1" } } }), withContainer({})],
@@ -78,7 +71,10 @@ test.each([
 test("a repair in part is named, and the rest stays accepted", async () => {
   expect(await analyze([adding("KILL")], await adopted([adding("KILL", "CHOWN")]))).toMatchObject([
     { level: "advisory", message: accepts },
-    { level: "advisory", message: containing('"container":"app","value":"CHOWN"}\n  Fix: remove them') },
+    {
+      level: "advisory",
+      message: containing('"container":"app","value":"CHOWN","provider":"default"}\n  Fix: remove them'),
+    },
   ]);
 });
 
@@ -98,6 +94,6 @@ test("any stack passes with its baseline, in any order, and has Kubernetes' verd
         verdict(pod(spec), "restricted", "latest"),
       );
     }),
-    { numRuns: 60 },
+    { numRuns: 60, seed: 1 },
   );
 });

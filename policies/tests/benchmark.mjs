@@ -152,11 +152,15 @@ else if (mode === "judging") console.log(JSON.stringify(measure(Number(size))));
 else {
   const startup = bootTime('require("./bin/pack.js")') - bootTime("console.log()");
   console.log(`start-up: ${Math.round(startup)} ms more than plain Node (target: 800 ms)`);
-  for (const workloads of [500, 1000, 2000]) {
+  const times = new Map();
+  for (const workloads of [500, 1000, 2000, 20_000]) {
     const { wall, cpu, peak, found } = measure(workloads);
+    times.set(workloads, { wall, cpu });
     console.log(
       `${workloads} workloads and as many network policies: ${Math.round(wall)} ms (${Math.round(cpu)} ms CPU time), ` +
         `peak ${Math.round(peak)} MiB, ${found} violations (target for 2000: 2000 ms, 256 MiB)`,
     );
   }
+  const growth = (time) => (times.get(20_000)[time] / times.get(2000)[time]).toFixed(1);
+  console.log(`20000 take ${growth("wall")} times as long as 2000 (${growth("cpu")} times the CPU time; target: 12)`);
 }

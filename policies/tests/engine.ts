@@ -124,7 +124,7 @@ function describe<T extends proto.AnalyzeRequest | proto.AnalyzerResource>(resou
   if (resource.provider !== undefined) {
     const provider = new proto.AnalyzerProviderResource();
     provider.setProperties(struct(resource.provider.props));
-    message.setProvider(provider);
+    message.setProvider(provider.setUrn(resource.provider.urn ?? "").setName(resource.provider.name ?? ""));
   }
   return message;
 }

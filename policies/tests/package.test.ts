@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import manifest from "../package.json";
@@ -28,6 +28,14 @@ afterAll(() => rmSync(directory, { recursive: true }));
 
 test("contains the compiled pack without its tests", () => {
   expect(readdirSync(installed).sort()).toEqual(["PulumiPolicy.yaml", "README.md", "bin", "package.json"]);
+});
+
+test("has the project's version", () => {
+  expect(JSON.parse(readFileSync(join(__dirname, "../../package.json"), "utf8"))).toHaveProperty(
+    "version",
+    manifest.version,
+  );
+  expect(readFileSync(join(installed, "PulumiPolicy.yaml"), "utf8")).toContain(`version: ${manifest.version}\n`);
 });
 
 test("the pack starts and prints its port", async () => {

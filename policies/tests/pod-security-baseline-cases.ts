@@ -2,6 +2,10 @@ import { atBothLevels, inContainer, type Case } from "./pod-security-case.ts";
 
 /** Cases of the checks at level baseline. */
 export const baselineCases: readonly Case[] = [
+  // hostCgroupNamespace
+  { check: "hostCgroupNamespace", title: "true", container: { hostCgroupNamespace: true }, ...atBothLevels("0-") },
+  { check: "hostCgroupNamespace", title: "false", container: { hostCgroupNamespace: false } },
+
   // windowsHostProcess
   {
     check: "windowsHostProcess",

@@ -2,6 +2,15 @@ import { inContainer, windowsPod, type Case } from "./pod-security-case.ts";
 
 /** Cases of the checks at level restricted. */
 export const restrictedCases: readonly Case[] = [
+  // cgroupOptions
+  {
+    check: "cgroupOptions",
+    title: "writable cgroups",
+    ...inContainer({ cgroupOptions: { mountMode: "ReadWrite" } }),
+    restricted: "0-",
+  },
+  { check: "cgroupOptions", title: "read-only cgroups", ...inContainer({ cgroupOptions: { mountMode: "ReadOnly" } }) },
+
   // restrictedVolumes
   {
     check: "restrictedVolumes",

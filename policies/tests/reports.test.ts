@@ -18,7 +18,7 @@ function finding(name: string, over: Partial<ReportedFinding> = {}): ReportedFin
     fix: "remove it",
     entries: [{ kind: "Pod", name, control }],
     isMandatory: true,
-    isAcceptable: true,
+    acceptable: [],
     ...over,
   };
 }
@@ -27,6 +27,10 @@ const analysisOf = (...findings: ReportedFinding[]): Analysis => ({
   findings,
   accepted: 7,
   exempted: 1,
+  narrowed: [],
+  outdated: 0,
+  repairedAt: [],
+  isPreview: false,
   repaired: [],
   unused: [],
   warnings: "",
@@ -74,4 +78,18 @@ test("SARIF is valid by its schema", () => {
   expect(JSON.parse(log)).toMatchObject({
     runs: [{ results: [{ ruleId: "pod-security/privileged", level: "error" }, { level: "warning" }] }],
   });
+});
+
+test("SARIF ranks rules by their policies' severities, and tells apart findings with equal entries", () => {
+  const log = sarifOf(
+    analysisOf(finding("a"), finding("a"), finding("b", { policy: "probes", control: "probes" })),
+    "p",
+  );
+  expect(log.match(/(?<="security-severity": ")[\d.]+/g)).toEqual(["8.0", "2.0"]);
+  expect(new Set(log.match(/"primaryLocationLineHash.*/g)).size).toBe(3);
+});
+
+test("Markdown says what it shows", () => {
+  expect(markdownOf(two)).toContain("shows the deployed state");
+  expect(markdownOf({ ...two, isPreview: true })).toContain("shows a preview");
 });

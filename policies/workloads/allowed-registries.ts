@@ -1,5 +1,6 @@
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import { matches, type Settings } from "../crossguard/settings.ts";
+import { derivedFrom } from "../kubernetes/secrets.ts";
 import { containerPolicy } from "./container-policy.ts";
 import { parseImage } from "./image.ts";
 
@@ -23,7 +24,7 @@ export const allowedRegistries = (shared: SharedExemptions) =>
       problem: ({ value }, { registries = [] }) => {
         const image = registries.length === 0 ? undefined : value.get("image").text();
         if (!image) return undefined;
-        const { repository } = parseImage(image);
+        const repository = derivedFrom(image, parseImage(image).repository);
         if (registries.some((allowed) => matches(allowed, repository) || matches(`${allowed}/*`, repository)))
           return undefined;
         return {

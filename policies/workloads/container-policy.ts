@@ -1,4 +1,5 @@
 import type { Policy } from "@pulumi/policy";
+import type { Occurrence } from "../crossguard/exemption.ts";
 import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import type { PolicyFacts, Reporter } from "../crossguard/report.ts";
@@ -11,7 +12,7 @@ import type { Value } from "../kubernetes/value.ts";
 import { visiblePod, type ContainerOf, type VisiblePod } from "./containers.ts";
 
 /** What is wrong with a container. */
-export interface Problem {
+export interface Problem extends Pick<Occurrence, "isWithin"> {
   /** What exemptions can name one by one, for example each missing probe. */
   readonly values?: readonly string[];
   /** The text for some of the values, to follow the container's name. */
@@ -61,7 +62,9 @@ export function reportContainers(
 ): void {
   const occurrences = pod.containers.flatMap((container) => {
     const found = problem(container);
-    return found === undefined ? [] : (found.values ?? [undefined]).map((value) => ({ container, value, found }));
+    return found === undefined
+      ? []
+      : (found.values ?? [undefined]).map((value) => ({ container, value, found, isWithin: found.isWithin }));
   });
   reporter.reportEach(object, occurrences, (some) => {
     const details = [...groupBy(some, ({ container }) => container)].map(([{ name }, own]) => {

@@ -5,6 +5,7 @@ import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import { deploysManifests, isConfiguration, mayCreatePods } from "../kubernetes/custom-kinds.ts";
 import { templatesIn } from "../kubernetes/custom-pods.ts";
 import { isRelease, objectsOf, title, type KubernetesObject } from "../kubernetes/objects.ts";
+import { contentOfCustomResource, contentOfRelease } from "./unchecked-content.ts";
 
 const facts: PolicyFacts = {
   name: "helm-release",
@@ -36,6 +37,7 @@ function reportRelease(release: KubernetesObject, resourceName: string, reporter
       `Helm release ${resourceName}${chart === undefined ? "" : ` of chart ${chart}`} was not checked: ` +
       "Helm creates its objects, so the policies cannot see them.",
     values: chart === undefined ? [] : [chart],
+    parts: [contentOfRelease(release.value)],
     why,
     fix:
       "use kubernetes.helm.v4.Chart, whose objects are resources of the stack. It skips the chart's hooks: " +
@@ -50,6 +52,7 @@ function reportCustomResource(object: KubernetesObject, reporter: Reporter): voi
     control: "unchecked-pods",
     level: "advisory",
     message: `${title(object)} ${unchecked}.`,
+    parts: [contentOfCustomResource(object.value)],
     why,
     fix: "enforce Pod Security labels and default-deny in the namespace of its pods, then exempt it",
   });

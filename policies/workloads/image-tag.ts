@@ -14,10 +14,15 @@ export const imageTag = (shared: SharedExemptions) =>
       problem: ({ value }) => {
         const image = value.get("image").text();
         if (!image) return undefined;
-        const { tag, digest } = parseImage(image);
+        const { repository, tag, digest } = parseImage(image);
         if (digest !== undefined || (tag !== undefined && tag !== "latest")) return undefined;
         const what = tag === undefined ? "without a tag" : 'with the tag "latest"';
-        return { values: [image], text: () => `runs an image ${what} (${value.path}.image: ${image})` };
+        return {
+          values: [image],
+          isWithin: (accepted) =>
+            accepted.control === "image-tag" && parseImage(accepted.value).repository === repository,
+          text: () => `runs an image ${what} (${value.path}.image: ${image})`,
+        };
       },
     },
     shared,

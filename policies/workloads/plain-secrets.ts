@@ -89,7 +89,7 @@ function secretIn(
   { names = [], harmlessNames = [] }: PlainSecretsSettings,
 ): string | undefined {
   if (harmlessNames.some((harmless) => matches(harmless, name))) return undefined;
-  const text = value.text() ?? "";
+  const text = value.content() ?? "";
   const isNamed = namesSecret(name) || names.some((own) => matches(own, name));
   if (isNamed && !isHarmless(text)) return `the secret "${name}"`;
   const form = secretForm(text);

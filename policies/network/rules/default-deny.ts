@@ -51,10 +51,9 @@ export const isolation: NetworkRule = {
 
 /** Whether some policy selects all pods of a namespace and allows them at most DNS. */
 function isDenied(model: NetworkModel, namespace: Namespace, direction: Direction, dns: DnsServer): Verdict {
-  const withUnknownNamespace = model.policies.filter((policy) => policy.namespace === undefined);
   return anyOf([
     ...namespace.policies.map((policy) => deniesByDefault(policy, direction, dns)),
-    ...withUnknownNamespace.map((policy) => allOf(["maybe", deniesByDefault(policy, direction, dns)])),
+    ...model.withUnknownNamespace.map((policy) => allOf(["maybe", deniesByDefault(policy, direction, dns)])),
     model.hasOtherPolicies(namespace) ? "maybe" : "no",
   ]);
 }

@@ -58,7 +58,7 @@ interface Connection {
 /** The connections that environment variables announce, by naming a Service of the stack and one of its ports. */
 function* connectionsOf(model: NetworkModel, { spec, namespace: own }: Workload): Iterable<Connection> {
   for (const entry of containersOf(spec).flatMap(({ value }) => value.get("env").items())) {
-    const text = entry.get("value").text();
+    const text = entry.get("value").content();
     if (!text?.includes(":")) continue;
     for (const part of text.split(",")) {
       const [, scheme = "", name, namespace = own.name, number = defaultPorts.get(scheme)] = address.exec(part) ?? [];

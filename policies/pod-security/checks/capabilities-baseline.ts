@@ -1,6 +1,6 @@
 import { distinct, named, quoted, show, type Check, type Rule } from "../check.ts";
 
-const defaultCapabilities = new Set([
+export const defaultCapabilities = new Set([
   "AUDIT_WRITE",
   "CHOWN",
   "DAC_OVERRIDE",

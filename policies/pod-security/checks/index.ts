@@ -3,6 +3,7 @@ import { allowPrivilegeEscalation } from "./allow-privilege-escalation.ts";
 import { appArmorProfile } from "./app-armor-profile.ts";
 import { capabilitiesBaseline } from "./capabilities-baseline.ts";
 import { capabilitiesRestricted } from "./capabilities-restricted.ts";
+import { cgroupOptions, hostCgroupNamespace } from "./cgroups.ts";
 import { hostNamespaces } from "./host-namespaces.ts";
 import { hostPathVolumes } from "./host-path-volumes.ts";
 import { hostPorts } from "./host-ports.ts";
@@ -22,6 +23,7 @@ export const checks: readonly Check[] = [
   appArmorProfile,
   capabilitiesBaseline,
   hostNamespaces,
+  hostCgroupNamespace,
   hostPathVolumes,
   hostPorts,
   hostProbesAndHostLifecycle,
@@ -33,6 +35,7 @@ export const checks: readonly Check[] = [
   windowsHostProcess,
   allowPrivilegeEscalation,
   capabilitiesRestricted,
+  cgroupOptions,
   procMountRestricted,
   restrictedVolumes,
   runAsNonRoot,

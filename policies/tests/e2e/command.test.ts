@@ -54,7 +54,17 @@ test("--baseline keeps the other settings, and --prune accepts nothing new", asy
   const saved = () => JSON.parse(readFileSync(file, "utf8")) as unknown;
 
   expect(await check({ hostPID: true }, "--baseline")).toMatchObject({ code: 0, output: containing("1 accepted") });
-  const baseline = [{ namespace: "shop", kind: "Pod", name: "web", control: "hostNamespaces", value: "hostPID" }];
+  const baseline = [
+    {
+      namespace: "shop",
+      kind: "Pod",
+      name: "web",
+      control: "hostNamespaces",
+      container: "app",
+      value: "hostPID",
+      provider: "default",
+    },
+  ];
   expect(saved()).toEqual({ ...config, exemptions: { enforcementLevel: "advisory", baseline } });
 
   expect((await check({ hostIPC: true }, "--format", "markdown")).output).toMatch(

@@ -1,0 +1,41 @@
+import { isPlainObject, secretSignature } from "../kubernetes/properties.ts";
+import { readText } from "./encoding.ts";
+
+export interface State {
+  /** Without the objects that the stack only reads: it cannot repair them, and a preview hides them from policies too. */
+  readonly content: object;
+  /** Whether a verdict may depend on an encrypted value. */
+  readonly needsSecrets: boolean;
+}
+
+/** Reads what `pulumi stack export` wrote. */
+export function readState(path: string): State {
+  try {
+    const content: unknown = JSON.parse(readText(path).text);
+    if (!isPlainObject(content) || !isPlainObject(content.deployment)) throw new Error('it has no "deployment"');
+    const { deployment } = content;
+    const resources = ((deployment.resources ?? []) as readonly StateResource[]).filter(({ external }) => !external);
+    return { content: { ...content, deployment: { ...deployment, resources } }, needsSecrets: needSecrets(resources) };
+  } catch (cause) {
+    // The parser's message quotes the file, which may have secrets in plain text.
+    const problem = cause instanceof SyntaxError ? "it is not valid JSON" : (cause as Error).message;
+    throw new Error(`${path} was not checked: ${problem}. Write it with \`pulumi stack export --file STATE\`.`, {
+      cause,
+    });
+  }
+}
+
+interface StateResource {
+  readonly type: string;
+  readonly external?: boolean;
+  readonly inputs?: { readonly namespace?: unknown };
+}
+
+/** No policy reads a Secret, and a provider's kubeconfig matters only beside another provider. */
+function needSecrets(resources: readonly StateResource[]): boolean {
+  const objects = resources.filter(({ type }) => /^kubernetes:(?!core\/v1:Secret)/.test(type));
+  const providers = resources.filter(({ type }) => type === "pulumi:providers:kubernetes");
+  const settings = providers.map(({ inputs }) => (providers.length > 1 ? inputs : inputs?.namespace));
+  // Without the key, Pulumi also redacts the secrets of an export with --show-secrets.
+  return [...objects, settings].some((each) => JSON.stringify(each).includes(secretSignature));
+}

@@ -1,14 +1,13 @@
 import type { Resource } from "../kubernetes/objects.ts";
-import { useBaselines } from "./adopting.ts";
+import { adopted, blocking } from "./adopting.ts";
 import { containerWith, inShop, just, podWith } from "./checking.ts";
 import { secret } from "./engine.ts";
 import { app, denyAll, namespace, peer, policy, tcp, workload } from "./network-support.ts";
 import { resource, restrictedContainer, restrictedSpec, type Json } from "./support.ts";
 
-const { adopted, blocking } = useBaselines();
 const strict = { all: "mandatory", "helm-release": { controls: { "unchecked-pods": "mandatory" } } } as const;
-const change = async (before: Resource | Resource[], after: Resource | Resource[]) =>
-  blocking([after].flat(), await adopted([before].flat(), strict));
+const change = (before: Resource | Resource[], after: Resource | Resource[]) =>
+  blocking([after].flat(), adopted([before].flat(), strict));
 
 const context = (fields: Json) => podWith({ containers: [containerWith(fields)] });
 const inheriting = (ofPod: Json, ...own: Json[]) =>
@@ -66,9 +65,9 @@ test.each([
   ["a range shrinks", rule({ ports: [{ port: 80, endPort: 90 }] }), rule({ ports: tcp(85) })],
   ["a block shrinks", block("10.0.0.0/8"), block("10.1.0.0/16")],
   ["a block gets an exception", block("0.0.0.0/0"), block("0.0.0.0/0", "169.254.0.0/16")],
-])("a step towards the standard passes, and the step back blocks: %s", async (_, wide, narrow) => {
-  expect(await change(wide, narrow)).toEqual([]);
-  expect(await change(narrow, wide)).not.toEqual([]);
+])("a step towards the standard passes, and the step back blocks: %s", (_, wide, narrow) => {
+  expect(change(wide, narrow)).toEqual([]);
+  expect(change(narrow, wide)).not.toEqual([]);
 });
 
 const release = (fields: Json) =>
@@ -112,9 +111,9 @@ test.each([
   ["a chart's patch version", release({ chart: "https://a/b-1.2.0.tgz" }), release({ chart: "https://a/b-1.2.1.tgz" })],
   ["the order of pod templates", tasks("a", "b"), tasks("b", "a")],
   ["the order of unchecked items", workflow([step(true), step(false, "b")]), workflow([step(false, "b"), step(true)])],
-])("a baseline holds after a change of %s", async (_, before, after) => {
-  expect(await blocking([after].flat(), strict)).not.toEqual([]);
-  expect(await change(before, after)).toEqual([]);
+])("a baseline holds after a change of %s", (_, before, after) => {
+  expect(blocking([after].flat(), strict)).not.toEqual([]);
+  expect(change(before, after)).toEqual([]);
 });
 
 test.each([
@@ -134,18 +133,18 @@ test.each([
   ["helm-release", release({}), release({ values: { hostPID: true } })],
   ["helm-release", release({}), release({ repositoryOpts: { repo: "https://other.example" } })],
   ["helm-release", release({ version: "1.2.0" }), release({ version: "2.0.0" })],
-])("a baseline hides no further violation of %s (%#)", async (control, before, after) => {
-  expect(await change(before, after)).toContain(control);
+])("a baseline hides no further violation of %s (%#)", (control, before, after) => {
+  expect(change(before, after)).toContain(control);
 });
 
 test.each([
   ["the list", { list: [{ control: "probes", until: "2020-01-31", reason: "r" }] }],
   ["an annotation", { annotations: ["probes"] }],
-])("an expired exemption of %s blocks, before and after a baseline", async (_, exemptions) => {
+])("an expired exemption of %s blocks, before and after a baseline", (_, exemptions) => {
   const metadata = { name: "web", annotations: { "policies.bana/exempt-probes": "until 2020-01-31 because r" } };
   const stack = [inShop("core/v1:Pod", { metadata, spec: { containers: [restrictedContainer] } })];
-  expect(await adopted(stack, just("probes", {}, exemptions))).toHaveProperty("exemptions.baseline", []);
-  const earlier = await adopted(stack, just("probes"));
-  expect(await blocking(stack, earlier)).toEqual([]);
-  expect(await blocking(stack, just("probes", {}, { ...earlier.exemptions, ...exemptions }))).toEqual(["probes"]);
+  expect(adopted(stack, just("probes", {}, exemptions))).toHaveProperty("exemptions.baseline", []);
+  const earlier = adopted(stack, just("probes"));
+  expect(blocking(stack, earlier)).toEqual([]);
+  expect(blocking(stack, just("probes", {}, { ...earlier.exemptions, ...exemptions }))).toEqual(["probes"]);
 });

@@ -2,10 +2,8 @@
 import fc from "fast-check";
 import { planOf } from "../../tests/unit/golden/plan.ts";
 import type { Resource } from "../kubernetes/objects.ts";
-import { useBaselines } from "./adopting.ts";
+import { adopted, blocking } from "./adopting.ts";
 import { resource, type Json } from "./support.ts";
-
-const { adopted, blocking } = useBaselines();
 
 interface Container extends Json {
   securityContext: Json;
@@ -78,14 +76,16 @@ function shuffled<T>(value: T, ranks: Iterator<number, undefined>): T {
   return (Array.isArray(value) ? entries.map(([, each]) => each) : Object.fromEntries(entries)) as T;
 }
 
-const subset = fc.func(fc.boolean());
+const subset = fc
+  .array(fc.boolean(), { minLength: 101, maxLength: 101 })
+  .map((flags) => (index: number) => flags[index % flags.length] === true);
 
-test("after a baseline, any added violation blocks", async () => {
-  await fc.assert(
-    fc.asyncProperty(subset, fc.noBias(fc.nat()), async (isOld, added) => {
-      const config = await adopted(stackWith((index, count) => isOld(index) && index !== added % count));
+test("after a baseline, any added violation blocks", () => {
+  fc.assert(
+    fc.property(subset, fc.noBias(fc.nat()), (isOld, added) => {
+      const config = adopted(stackWith((index, count) => isOld(index) && index !== added % count));
       expect(
-        await blocking(
+        blocking(
           stackWith((index, count) => isOld(index) || index === added % count),
           config,
         ),
@@ -95,17 +95,17 @@ test("after a baseline, any added violation blocks", async () => {
   );
 });
 
-test("no reordering, regenerated name or repair blocks", async () => {
-  await fc.assert(
-    fc.asyncProperty(
+test("no reordering, regenerated name or repair blocks", () => {
+  fc.assert(
+    fc.property(
       subset,
       subset,
       fc.stringMatching(/^[0-9a-f]{8}$/),
       fc.infiniteStream(fc.nat(), { noHistory: true }),
-      async (isOld, isRepaired, suffix, ranks) => {
-        const config = await adopted(stackWith((index) => isOld(index)));
+      (isOld, isRepaired, suffix, ranks) => {
+        const config = adopted(stackWith(isOld));
         const after = stackWith((index) => isOld(index) && !isRepaired(index), suffix);
-        expect(await blocking(shuffled(after, ranks), config)).toEqual([]);
+        expect(blocking(shuffled(after, ranks), config)).toEqual([]);
       },
     ),
     { numRuns: 10, seed: 1, endOnFailure: true },

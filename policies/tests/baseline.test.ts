@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { useBaselines } from "./adopting.ts";
+import { adopted } from "./adopting.ts";
 import { arbitraryPodSpec } from "./arbitrary-pod.ts";
 import { arbitraryStack } from "./arbitrary-stack.ts";
 import { containerWith, inShop, just, podWith, usePack } from "./checking.ts";
@@ -7,7 +7,6 @@ import { namespace, policy, tcp } from "./network-support.ts";
 import { containing, pod, restrictedContainer, restrictedSpec, verdict, type Json } from "./support.ts";
 
 const { analyze, verdicts } = usePack();
-const { adopted } = useBaselines();
 
 const accepts = expect.stringMatching(/^The baseline accepts \d+ findings?\.$/) as unknown;
 const withContainers = (...containers: Json[]) => podWith({ containers });
@@ -46,7 +45,7 @@ test.each([
   ["pod-security-namespace", enforcing("baseline"), enforcing("privileged")],
   ["allow-all", opening(80), opening(22, 80)],
 ])("an accepted finding of %s hides no new one in the same object", async (control, before, after) => {
-  const config = await adopted([before]);
+  const config = adopted([before]);
   expect(JSON.stringify(config)).not.toContain("hunter2");
   expect(await verdicts([before], config)).toEqual([accepts]);
   expect((await verdicts([after], config)).filter((each) => each?.startsWith("mandatory"))).toEqual([
@@ -65,11 +64,11 @@ test.each([
   ["another version of the image", withContainer({ image: "a:1" }), withContainer({ image: "a:2" })],
   ["another generated name", autoNamed("web-0a1b2c3d"), autoNamed("web-4e5f6a7b")],
 ])("findings stay accepted with %s", async (_, before, after) => {
-  expect(await verdicts([after], await adopted([before]))).toEqual([accepts]);
+  expect(await verdicts([after], adopted([before]))).toEqual([accepts]);
 });
 
 test("a repair in part is named, and the rest stays accepted", async () => {
-  expect(await analyze([adding("KILL")], await adopted([adding("KILL", "CHOWN")]))).toMatchObject([
+  expect(await analyze([adding("KILL")], adopted([adding("KILL", "CHOWN")]))).toMatchObject([
     { level: "advisory", message: accepts },
     {
       level: "advisory",
@@ -80,7 +79,7 @@ test("a repair in part is named, and the rest stays accepted", async () => {
 
 test("closing one port of an accepted rule is a repair, not a new finding", async () => {
   const open = (...ports: number[]) => [policy("shop", "open", { ingress: [{ ports: tcp(...ports) }] })];
-  expect(await verdicts(open(80), await adopted(open(22, 80)))).toEqual([accepts, containing("Repaired")]);
+  expect(await verdicts(open(80), adopted(open(22, 80)))).toEqual([accepts, containing("Repaired")]);
 });
 
 test("any stack passes with its baseline, in any order, and has Kubernetes' verdicts without it", async () => {
@@ -88,7 +87,7 @@ test("any stack passes with its baseline, in any order, and has Kubernetes' verd
     fc.asyncProperty(arbitraryStack, arbitraryPodSpec, async (others, spec) => {
       const object = inShop("core/v1:Pod", { spec });
       const stack = [...others, object];
-      expect(await verdicts(stack.toReversed(), await adopted(stack))).toEqual([accepts]);
+      expect(await verdicts(stack.toReversed(), adopted(stack))).toEqual([accepts]);
       const found = await analyze([object], just("pod-security"));
       expect(found.flatMap(({ message }) => /"restricted:latest": (.*)/.exec(message)?.[1] ?? [])).toEqual(
         verdict(pod(spec), "restricted", "latest"),

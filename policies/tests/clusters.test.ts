@@ -1,13 +1,12 @@
 import { stringify } from "yaml";
 import type { Resource } from "../kubernetes/objects.ts";
-import { useBaselines } from "./adopting.ts";
+import { adopted, blocking } from "./adopting.ts";
 import { inShop, just, podWith, usePack } from "./checking.ts";
 import { secret, unknownText } from "./engine.ts";
 import { app, denyAll, namespace, workload } from "./network-support.ts";
 import type { Json } from "./support.ts";
 
 const { verdicts } = usePack();
-const { adopted, blocking } = useBaselines();
 
 const through = (name: string, props: Json, ...resources: Resource[]) =>
   resources.map((each) => ({ ...each, urn: `${each.urn}-${name}`, provider: { urn: name, name, props } }));
@@ -64,9 +63,9 @@ test.each([
   expect(await beside("test")).toEqual([`mandatory ${policy}`]);
 });
 
-test("a baseline is for one provider, of any version", async () => {
+test("a baseline is for one provider, of any version", () => {
   const pod = (provider: string) => through(provider, {}, podWith({ hostPID: true }));
-  const config = await adopted(pod("default_4_25_0"), just("pod-security"));
-  expect(await blocking(pod("default_4_34_2"), config)).toEqual([]);
-  expect(await blocking(pod("live"), config)).toEqual(["hostNamespaces"]);
+  const config = adopted(pod("default_4_25_0"), just("pod-security"));
+  expect(blocking(pod("default_4_34_2"), config)).toEqual([]);
+  expect(blocking(pod("live"), config)).toEqual(["hostNamespaces"]);
 });

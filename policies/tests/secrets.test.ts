@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import type { Resource } from "../kubernetes/objects.ts";
-import { useBaselines } from "./adopting.ts";
+import { records, adopted, blocking } from "./adopting.ts";
 import { arbitraryStack, valuePathsIn } from "./arbitrary-stack.ts";
 import { containerWith, inShop, just, podWith, usePack } from "./checking.ts";
 import { secret } from "./engine.ts";
@@ -8,7 +8,6 @@ import { app, denyAll, namespace, policy, service, tcp, workload } from "./netwo
 import { resource, restrictedContainer, type Json } from "./support.ts";
 
 const preview = usePack();
-const { records, adopted, blocking } = useBaselines();
 const config = {
   all: "mandatory",
   exemptions: { annotations: ["*"] },
@@ -70,8 +69,8 @@ function withSecretAt(of: Resource, keys: readonly (string | number)[]): Resourc
 
 test.each(Object.entries(quoting))("nothing that the pack sends depends on a secret %s", async (_, make) => {
   const sent = async (object: Resource) => [
-    await preview.analyze([...others, object], config),
-    await records([...others, object], config),
+    await preview.analyze([object], config),
+    records([...others, object], config),
   ];
   const [one, other] = [make(4711), make(4712)];
   expect(await sent(one)).not.toEqual(await sent(other));
@@ -80,19 +79,19 @@ test.each(Object.entries(quoting))("nothing that the pack sends depends on a sec
     if (!JSON.stringify([at(one.props, keys)]).includes("4711")) continue;
     const hidden = withSecretAt(one, keys);
     expect(await sent(hidden)).toEqual(await sent(withSecretAt(other, keys)));
-    const { length } = await blocking([...others, one], await adopted([...others, one], config));
-    expect(await blocking([...others, hidden], await adopted([...others, hidden], config))).toHaveLength(length);
+    const { length } = blocking([...others, one], adopted([...others, one], config));
+    expect(blocking([...others, hidden], adopted([...others, hidden], config))).toHaveLength(length);
   }
 });
 
-test("a secret changes no verdict, and its stack passes with a baseline", async () => {
-  await fc.assert(
-    fc.asyncProperty(arbitraryStack, fc.nat(), async (plain, choice) => {
+test("a secret changes no verdict, and its stack passes with a baseline", () => {
+  fc.assert(
+    fc.property(arbitraryStack, fc.nat(), (plain, choice) => {
       const paths = valuePathsIn(plain);
       const [index, ...keys] = paths[choice % paths.length] ?? [];
       const stack = plain.map((each, i) => (i === index ? withSecretAt(each, keys) : each));
-      expect(await blocking(stack, config)).toEqual(await blocking(plain, config));
-      expect(await blocking(stack.toReversed(), await adopted(stack))).toEqual([]);
+      expect(blocking(stack, config)).toEqual(blocking(plain, config));
+      expect(blocking(stack.toReversed(), adopted(stack))).toEqual([]);
     }),
     { numRuns: 40, seed: 1 },
   );
@@ -103,14 +102,14 @@ test("a password is not given away by hiding the name that equals it", async () 
   expect(JSON.stringify(found)).not.toContain("[secret]");
 });
 
-test("a baseline counts the containers of a secret list, and holds when the list becomes plain", async () => {
+test("a baseline counts the containers of a secret list, and holds when the list becomes plain", () => {
   const adding = (add: string, ...names: string[]) =>
     names.map((name) => containerWith({ capabilities: { drop: ["ALL"], add: [add] } }, name));
-  const accepted = await adopted([podWith({ containers: secret(adding("KILL", "a", "b")) })], just("pod-security"));
+  const accepted = adopted([podWith({ containers: secret(adding("KILL", "a", "b")) })], just("pod-security"));
   const after = (containers: unknown) => blocking([podWith({ containers })], accepted);
   expect(accepted.exemptions.baseline).toMatchObject([{ container: "[secret]", value: "KILL", count: 2 }]);
-  expect(await after(secret(adding("KILL", "b", "a")))).toEqual([]);
-  expect(await after(adding("KILL", "a", "b"))).toEqual([]);
-  expect(await after(secret(adding("KILL", "c", "a", "b")))).toEqual(["capabilities_restricted"]);
-  expect(await after(secret(adding("SYS_ADMIN", "a")))).toEqual(["capabilities_restricted"]);
+  expect(after(secret(adding("KILL", "b", "a")))).toEqual([]);
+  expect(after(adding("KILL", "a", "b"))).toEqual([]);
+  expect(after(secret(adding("KILL", "c", "a", "b")))).toEqual(["capabilities_restricted"]);
+  expect(after(secret(adding("SYS_ADMIN", "a")))).toEqual(["capabilities_restricted"]);
 });

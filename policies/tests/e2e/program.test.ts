@@ -10,7 +10,7 @@ const program = `
   import * as core from "@pulumi/kubernetes/core/v1/index.js";
   import * as networking from "@pulumi/kubernetes/networking/v1/index.js";
   for (const name of ["test", "live"]) {
-    const options = { provider: new Provider(name, { clusterIdentifier: name, renderYamlToDirectory: name }) };
+    const options = { provider: new Provider(name, { kubeconfig: "", clusterIdentifier: name, renderYamlToDirectory: name }) };
     const metadata = { namespace: "shop", name: "web" };
     new core.Namespace(name, { metadata: { name: "shop" } }, options);
     const container = { name: "web", image: pulumi.secret("unannounced:latest") };
@@ -53,7 +53,10 @@ beforeAll(async () => {
     "Pulumi.yaml",
     "name: shop\nruntime: { name: nodejs, options: { typescript: false } }\nmain: src/index.mjs\n",
   );
-  expect(await pulumi.run(["up", "--yes", "--skip-preview"], withoutCluster)).toMatchObject({ code: 0 });
+  expect(await pulumi.run(["up", "--yes", "--skip-preview"], withoutCluster)).toEqual({
+    code: 0,
+    output: containing("created"),
+  });
   expect(await pulumi.run(["stack", "export", "--file", "state.json"])).toMatchObject({ code: 0 });
 });
 beforeEach(() => void pulumi.write("policies.json", '{"all": "mandatory"}'));

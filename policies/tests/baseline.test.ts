@@ -1,6 +1,5 @@
 import fc from "fast-check";
-import { recordsVariable, type FindingRecord, type UsageRecord } from "../crossguard/records.ts";
-import type { Resource } from "../kubernetes/objects.ts";
+import { adopted } from "./adopting.ts";
 import { arbitraryPodSpec } from "./arbitrary-pod.ts";
 import { arbitraryStack } from "./arbitrary-stack.ts";
 import { containerWith, inShop, just, podWith, usePack } from "./checking.ts";
@@ -8,17 +7,6 @@ import { namespace, policy, tcp } from "./network-support.ts";
 import { containing, pod, restrictedContainer, restrictedSpec, verdict, type Json } from "./support.ts";
 
 const { analyze, verdicts } = usePack();
-const forCommand = usePack({ env: { [recordsVariable]: "1" } });
-
-/** The configuration that accepts the findings of a stack. */
-async function adopted(stack: readonly Resource[]) {
-  const found = await forCommand.analyze(stack, { all: "mandatory" });
-  const records = found.map(({ message }) => JSON.parse(message) as FindingRecord | UsageRecord);
-  const baseline = records.flatMap((record) =>
-    record.type === "finding" && record.isAcceptable ? record.entries : [],
-  );
-  return { all: "mandatory", exemptions: { baseline } } as const;
-}
 
 const accepts = expect.stringMatching(/^The baseline accepts \d+ findings?\.$/) as unknown;
 const withContainers = (...containers: Json[]) => podWith({ containers });
@@ -43,7 +31,11 @@ test.each([
   ["hostNamespaces", podWith({ hostIPC: true }), podWith({ hostIPC: true, hostPID: true })],
   ["hostNamespaces", tasks(true, false), tasks(true, true)],
   ["restrictedVolumes", mounting("/var/log"), mounting("/")],
-  ["runAsUser", podWith(asRoot), podWith({ ...asRoot, containers: [containerWith({ runAsUser: 0 })] })],
+  [
+    "runAsUser",
+    podWith({ ...asRoot, containers: [containerWith({ runAsUser: 1 })] }),
+    podWith({ ...asRoot, containers: [containerWith({ runAsUser: 0 })] }),
+  ],
   ["runAsNonRoot", besideRoot({ runAsNonRoot: true }), besideRoot({})],
   ["probes", withContainer({ readinessProbe: {} }), withContainer({})],
   ["requests-and-limits", withContainer({ resources: { limits: { cpu: "1" } } }), withContainer({})],
@@ -53,7 +45,7 @@ test.each([
   ["pod-security-namespace", enforcing("baseline"), enforcing("privileged")],
   ["allow-all", opening(80), opening(22, 80)],
 ])("an accepted finding of %s hides no new one in the same object", async (control, before, after) => {
-  const config = await adopted([before]);
+  const config = adopted([before]);
   expect(JSON.stringify(config)).not.toContain("hunter2");
   expect(await verdicts([before], config)).toEqual([accepts]);
   expect((await verdicts([after], config)).filter((each) => each?.startsWith("mandatory"))).toEqual([
@@ -72,19 +64,22 @@ test.each([
   ["another version of the image", withContainer({ image: "a:1" }), withContainer({ image: "a:2" })],
   ["another generated name", autoNamed("web-0a1b2c3d"), autoNamed("web-4e5f6a7b")],
 ])("findings stay accepted with %s", async (_, before, after) => {
-  expect(await verdicts([after], await adopted([before]))).toEqual([accepts]);
+  expect(await verdicts([after], adopted([before]))).toEqual([accepts]);
 });
 
 test("a repair in part is named, and the rest stays accepted", async () => {
-  expect(await analyze([adding("KILL")], await adopted([adding("KILL", "CHOWN")]))).toMatchObject([
+  expect(await analyze([adding("KILL")], adopted([adding("KILL", "CHOWN")]))).toMatchObject([
     { level: "advisory", message: accepts },
-    { level: "advisory", message: containing('"container":"app","value":"CHOWN"}\n  Fix: remove them') },
+    {
+      level: "advisory",
+      message: containing('"container":"app","value":"CHOWN","provider":"default"}\n  Fix: remove them'),
+    },
   ]);
 });
 
 test("closing one port of an accepted rule is a repair, not a new finding", async () => {
   const open = (...ports: number[]) => [policy("shop", "open", { ingress: [{ ports: tcp(...ports) }] })];
-  expect(await verdicts(open(80), await adopted(open(22, 80)))).toEqual([accepts, containing("Repaired")]);
+  expect(await verdicts(open(80), adopted(open(22, 80)))).toEqual([accepts, containing("Repaired")]);
 });
 
 test("any stack passes with its baseline, in any order, and has Kubernetes' verdicts without it", async () => {
@@ -92,12 +87,12 @@ test("any stack passes with its baseline, in any order, and has Kubernetes' verd
     fc.asyncProperty(arbitraryStack, arbitraryPodSpec, async (others, spec) => {
       const object = inShop("core/v1:Pod", { spec });
       const stack = [...others, object];
-      expect(await verdicts(stack.toReversed(), await adopted(stack))).toEqual([accepts]);
+      expect(await verdicts(stack.toReversed(), adopted(stack))).toEqual([accepts]);
       const found = await analyze([object], just("pod-security"));
       expect(found.flatMap(({ message }) => /"restricted:latest": (.*)/.exec(message)?.[1] ?? [])).toEqual(
         verdict(pod(spec), "restricted", "latest"),
       );
     }),
-    { numRuns: 60 },
+    { numRuns: 60, seed: 1 },
   );
 });

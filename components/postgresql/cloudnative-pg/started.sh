@@ -11,14 +11,22 @@ ask() {
 }
 usable="failover and not temporary and invalidation_reason is null"
 
-copies=$(ask user=postgres "select array(select slot_name from pg_replication_slots where synced and $usable)
-                             where pg_is_in_recovery() and now() < pg_postmaster_start_time() + interval '$seconds s'")
-[ -n "$copies" ] || exit 0
+waits=$(ask user=postgres "select pg_is_in_recovery() and now() < pg_postmaster_start_time() + interval '$seconds s'")
+[ "$waits" = t ] || exit 0
 
 certificate=/controller/certificates/streaming_replica
 # If the primary does not answer, a failover needs this replica.
-missing=$(ask "host=$primary user=streaming_replica sslcert=$certificate.crt sslkey=$certificate.key" \
-  "select string_agg(slot_name, ', ') from pg_replication_slots where $usable and slot_name <> all ('$copies')") || exit 0
+slots=$(ask "host=$primary user=streaming_replica sslcert=$certificate.crt sslkey=$certificate.key" \
+  "select coalesce(json_agg(slot), '[]')
+   from (select slot_name, catalog_xmin, pg_current_wal_flush_lsn() as flushed from pg_replication_slots where $usable) slot") || exit 0
+
+# A copy from before an absence looks usable until the replica replays the vacuum that invalidates it.
+missing=$(ask user=postgres "
+  select string_agg(slot_name, ', ')
+  from json_to_recordset('$slots') as original (slot_name name, catalog_xmin xid, flushed pg_lsn)
+  where not exists (select from pg_replication_slots
+                    where slot_name = original.slot_name and synced and $usable
+                      and (catalog_xmin = original.catalog_xmin or pg_last_wal_replay_lsn() >= original.flushed))")
 [ -z "$missing" ] || {
   echo "waiting for a copy of the replication slot $missing, for at most $seconds s"
   exit 1

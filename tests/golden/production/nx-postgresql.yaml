@@ -204,7 +204,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.check-pooler.sh:
     other: components/postgresql/cloudnative-pg/check-pooler.sh 274cb9acd5e9
   data.started.sh:
-    other: components/postgresql/cloudnative-pg/started.sh 6965c27678ab
+    other: components/postgresql/cloudnative-pg/started.sh f6eae70fd2d0
   data.virtual-hosted.ini:
     other: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
   metadata.labels.app.kubernetes.io/name:

@@ -59,6 +59,12 @@ describe("the startup probe", () => {
     expect(probe(primary)).toEqual({ code: 0, output: "" });
   });
 
+  test("passes on a replica if the primary has no such slot", () => {
+    primary.sql("select pg_drop_replication_slot('nx_debezium')");
+    expect(probe(second)).toEqual({ code: 0, output: "" });
+    primary.sql("select pg_create_logical_replication_slot('nx_debezium', 'test_decoding', failover => true)");
+  });
+
   test("fails on a replica without a copy of Debezium's slot", () => {
     const output = "waiting for a copy of the replication slot nx_debezium, for at most 300 s\n";
     expect(probe(second)).toEqual({ code: 1, output });
@@ -75,6 +81,40 @@ describe("the startup probe", () => {
     await eventually(() => {
       recycleWal(1);
       expect(probe(second)).toEqual({ code: 0, output: "" });
+    });
+  });
+
+  test("fails on a replica whose copy will not survive the WAL that it has yet to replay", async () => {
+    const copy = (column: string) => second.sql(`select ${column} from pg_replication_slots where synced`);
+    // As if it were away: nothing updates its copy, or keeps the primary from removing the rows that the copy needs.
+    const follow = (value: string) => {
+      second.configure({ sync_replication_slots: value, hot_standby_feedback: value });
+      second.sql("select pg_reload_conf()");
+    };
+    follow("off");
+    third.configure({ wal_receiver_status_interval: "1" });
+    third.sql("select pg_reload_conf()");
+    await eventually(() => slot(second.slot, "catalog_xmin is null") === "t");
+    second.sql("select pg_wal_replay_pause()");
+    for (const statement of ["create table dropped ()", "drop table dropped"]) primary.sql(statement);
+    const dropped = Number(primary.sql("select txid_current()"));
+    await eventually(() => {
+      recycleWal(1);
+      expect(Number(slot("nx_debezium", "catalog_xmin"))).toBeGreaterThan(dropped);
+      expect(Number(slot(third.slot, "xmin"))).toBeGreaterThan(dropped);
+    });
+    primary.sql("vacuum pg_class");
+    write("flushes the WAL");
+    expect(copy("invalidation_reason is null")).toBe("t");
+    expect(probe(second)).toEqual({ code: 1, output: expect.stringMatching(/^waiting for a copy/) });
+
+    second.sql("select pg_wal_replay_resume()");
+    await eventually(() => expect(copy("invalidation_reason")).toBe("rows_removed"));
+    expect(probe(second).code).toBe(1);
+    follow("on");
+    await eventually(() => {
+      recycleWal(1);
+      expect(probe(second).code).toBe(0);
     });
   });
 });

@@ -52,6 +52,25 @@ describe("a node that is away", () => {
   });
 });
 
+describe("with all of PostgreSQL's nodes cordoned", () => {
+  const old = [a, b, c].map((each) => ({ ...each, spec: { unschedulable: true } }));
+  const instances = (nodes: string) =>
+    postgresql(nodes).map(({ metadata, ...pod }, n) => ({
+      ...pod,
+      metadata: { ...metadata, labels: { ...metadata.labels, "cnpg.io/instanceRole": n ? "replica" : "primary" } },
+    }));
+
+  test("the replica that can use the new node must move", () => {
+    const nodes = [...old, node("d", "c")];
+    expect(report(nodes, instances("abc"))).toMatch(/cannot end\n.*kubectl drain c .*instanceRole=replica\nfailing$/);
+    expect(report(nodes, instances("abd"))).toBe("well");
+  });
+
+  test("a replica's node must be uncordoned if the new one is in the primary's zone", () => {
+    expect(report([...old, node("d", "a")], instances("abc"))).toContain("kubectl uncordon b");
+  });
+});
+
 describe("a single point of failure", () => {
   test.each([
     ["nx-kafka", "aab"],

@@ -86,6 +86,24 @@ function absences(nodes: readonly V1Node[], pods: readonly Pod[], kubectl: strin
   return [...ofLost, ...(ofLost.length > 0 ? [...effects, advice].map(indented) : []), ...ofCordoned];
 }
 
+/** CloudNativePG switches over only to a replica on a schedulable node, and moves none there itself. */
+function blockedSwitchover({ title, pods }: Store, nodes: readonly V1Node[], kubectl: string): string[] {
+  const cordoned = nodes.filter((node) => !isLost(node) && !takesPods(node));
+  const replicas = pods.filter(({ metadata }) => metadata.labels?.["cnpg.io/instanceRole"] === "replica");
+  const [replica] = replicas;
+  if (replica === undefined || !pods.every(isOn(cordoned))) return [];
+  // A volume may be bound to its zone.
+  const zones = nodesOf(replica.spec ?? {}, nodes)
+    .filter(takesPods)
+    .map(zoneOf);
+  const node = cordoned.find((each) => replicas.some(isOn([each])) && zones.includes(zoneOf(each)));
+  const selector = `cnpg.io/cluster=${replica.metadata.labels?.["cnpg.io/cluster"]},cnpg.io/instanceRole=replica`;
+  const fix = node
+    ? `Move a replica: ${kubectl} drain ${nameOf(node)} --delete-emptydir-data --pod-selector ${selector}`
+    : `Add a node in a replica's zone, or let one take over where it is: ${kubectl} uncordon ${replica.spec?.nodeName}`;
+  return [`node     cordoned   all nodes of ${title}, so the drain of its primary cannot end`, indented(fix)];
+}
+
 /** The nodes, or zones, that have more of a store's pods than it can lose. */
 function risks(store: Store, nodes: readonly V1Node[], kind: "node" | "zone", update: string) {
   const domainOf = kind === "node" ? nameOf : zoneOf;
@@ -134,7 +152,10 @@ export function nodeReport(
   hints: { readonly kubectl: string; readonly update: string },
 ): { readonly lines: readonly string[]; readonly isWell: boolean } {
   const pods = all.filter(({ status }) => !["Succeeded", "Failed"].includes(status.phase));
-  const away = absences(nodes, pods, hints.kubectl);
+  const away = [
+    ...absences(nodes, pods, hints.kubectl),
+    ...storesOf(pods).flatMap((store) => blockedSwitchover(store, nodes, hints.kubectl)),
+  ];
   // Without PostgreSQL's failover, as in staging, a layer is not meant to survive the loss of a node.
   const stores = pods.some(isOnCloudNativePg) ? storesOf(pods).filter(hasReplicas) : [];
   const found = (["node", "zone"] as const).flatMap((kind) =>

@@ -14,6 +14,7 @@ import { log, Refusal } from "./contract/messages.ts";
 import { captureUser, readerRoles, searchUser } from "./contract/names.ts";
 import type { CaptureStore, KafkaStore, PostgresqlStore, RedisStore, SearchStore } from "./contract/stores.ts";
 import { Debezium } from "./debezium/debezium.ts";
+import { skipWaitForKafka } from "./kafka/strimzi/lost-pods.ts";
 import { kafkaTrial } from "./kafka/trial.ts";
 import { exposeWithDomain } from "./kubernetes/dns-domain.ts";
 import { podAccounts } from "./kubernetes/pod-settings.ts";
@@ -107,7 +108,7 @@ export class DataLayer extends pulumi.ComponentResource {
     const own = {
       parent: this,
       providers: [provider],
-      transformations: [placementRules(args.placement), ...transformations],
+      transformations: [placementRules(args.placement), skipWaitForKafka(args.lostKafkaPods), ...transformations],
     };
 
     // What a component waits for holds for its children: see "The course of an update" in docs/architecture.md.
@@ -129,7 +130,7 @@ export class DataLayer extends pulumi.ComponentResource {
       .map((trial) => new ServerTrial({ ...trial, image: image(trial.image) }, pools.default, afterNetwork));
     const afterTrials = { ...own, dependsOn: [...afterNetwork.dependsOn, ...trials] };
 
-    const volumeClaims = new VolumeClaims({ storageClass, protect });
+    const volumeClaims = new VolumeClaims({ storageClass, protect, api });
     const monitoring = monitoringInUse(settings.monitoring);
     const exporters = monitoring && { ...monitoring, pool: pools.default };
     const exporter = (reference: string) => exporters && { exporter: { settings: exporters, image: image(reference) } };

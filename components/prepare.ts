@@ -5,10 +5,11 @@ import { findReconcilers } from "./clients.ts";
 import { log } from "./contract/messages.ts";
 import type { ReconciledStore } from "./contract/reconcilers.ts";
 import { capture } from "./debezium/capture/pods.ts";
+import { readLostKafkaPods } from "./kafka/strimzi/lost-pods.ts";
 import { applicationUser } from "./kafka/user.ts";
 import { observeObjects, type ObservedObjects } from "./update/repairs.ts";
 import { withDiscovery } from "./monitoring/discovery.ts";
-import { usesCloudNativePg } from "./operators/installed.ts";
+import { usesCloudNativePg, usesStrimzi } from "./operators/installed.ts";
 import { readManifests, type Manifests } from "./operators/manifest.ts";
 import { withFewerRights } from "./operators/rights.ts";
 import { withRunningStrimzi } from "./operators/running-version.ts";
@@ -45,6 +46,8 @@ export interface DataLayerArgs {
   readonly reconcilers?: readonly ReconciledStore[];
   /** Which pods must be on different nodes. @default they only prefer it */
   readonly placement?: Placement;
+  /** Pods of Kafka on Strimzi whose nodes are away, for a warning. @default none */
+  readonly lostKafkaPods?: string | undefined;
   /** The cluster that the layer's objects are compared with before any of them is registered. @default they are not compared */
   readonly cluster?: ClusterApi;
 }
@@ -115,6 +118,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
     observed,
     reconcilers,
     placement,
+    lostKafkaPods: usesStrimzi(settings) ? await readLostKafkaPods(cluster) : undefined,
     cluster,
   };
 }

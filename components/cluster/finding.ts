@@ -13,3 +13,6 @@ export interface Finding {
 export const refused = (text: string): Finding => ({ level: "refused", text });
 export const error = (text: string): Finding => ({ level: "error", text });
 export const warning = (text: string): Finding => ({ level: "warning", text });
+
+/** Stopping an update does not fix what the running layer has already, and would stop recoveries too. */
+export const errorUnless = (isInForce: boolean, text: string): Finding => (isInForce ? warning(text) : error(text));

@@ -52,12 +52,18 @@ export function refuseScaleUpFromOne(name: string, reason: string, before: Scale
   }
 }
 
-function scalingGuard(name: string, { scaleDownRefusal, scaleUpFromOneRefusal }: StatefulSetArgs): pulumi.ResourceHook {
+type ScalingArgs = Pick<StatefulSetArgs, "endpoint" | "volumeClaims" | "scaleDownRefusal" | "scaleUpFromOneRefusal">;
+
+export function scalingGuard(name: string, args: ScalingArgs): pulumi.ResourceHook {
+  const { endpoint, volumeClaims, scaleDownRefusal, scaleUpFromOneRefusal } = args;
   return new pulumi.ResourceHook(
     `${name}-refuse-fewer-pods`,
-    ({ oldInputs, newInputs }) => {
+    async ({ oldInputs, newInputs }) => {
       const [before, after] = [oldInputs as Scaled, newInputs as Scaled];
-      if (scaleDownRefusal !== undefined) refuseScaleDown(name, scaleDownRefusal, before, after);
+      const pods = Array.from({ length: before.spec?.replicas ?? 0 }, (_, ordinal) => `${name}-${ordinal}`);
+      // A scale-up whose pods found no node can be taken back.
+      const removesNoData = await volumeClaims.areUnbound(pods.slice(after.spec?.replicas ?? 0), endpoint.namespace);
+      if (scaleDownRefusal !== undefined && !removesNoData) refuseScaleDown(name, scaleDownRefusal, before, after);
       if (scaleUpFromOneRefusal !== undefined) refuseScaleUpFromOne(name, scaleUpFromOneRefusal, before, after);
     },
     { onDryRun: true },

@@ -1,9 +1,12 @@
 import * as k8s from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import type { ClusterApi } from "../cluster/api.ts";
+import { isUnbound } from "../cluster/unbound-claim.ts";
 import { commonLabels, type Namespace } from "../contract/names.ts";
 import { keepsSize, settingOfClaim } from "./volume-sizes.ts";
 
 export interface VolumeClaimsArgs {
+  readonly api: ClusterApi;
   readonly storageClass: string;
   /** Refuse to delete the volumes. */
   readonly protect: boolean;
@@ -52,6 +55,11 @@ export class VolumeClaims {
         hooks: { beforeUpdate: [this.#guard] },
       },
     );
+  }
+
+  /** Whether none of these pods has a volume yet. */
+  async areUnbound(pods: readonly string[], namespace: Namespace): Promise<boolean> {
+    return (await Promise.all(pods.map((pod) => isUnbound(this.#args.api, namespace, `data-${pod}`)))).every(Boolean);
   }
 
   #spec(size: string): k8s.types.input.core.v1.PersistentVolumeClaimSpec {

@@ -1,4 +1,5 @@
 import type { OperatorsSettings, Settings } from "../settings/index.ts";
+import * as known from "../settings/operators.ts";
 import { certManagerNamespace, operatorsNamespace, strimziNamespace } from "../contract/names.ts";
 import * as stack from "./installed.ts";
 
@@ -12,6 +13,7 @@ export interface Operator {
   /** Its section of the settings. */
   readonly section: keyof OperatorsSettings;
   readonly title: string;
+  readonly releases: known.Releases;
   readonly group: OperatorGroup;
   /** Where this program installs it. */
   readonly namespace: string;
@@ -26,6 +28,7 @@ export interface Operator {
 export const cloudNativePg: Operator = {
   section: "cloudNativePg",
   title: "CloudNativePG",
+  releases: known.cloudNativePgReleases,
   group: "postgresql.cnpg.io",
   namespace: operatorsNamespace,
   deployment: "cnpg-controller-manager",
@@ -37,6 +40,7 @@ export const cloudNativePg: Operator = {
 export const barmanCloud: Operator = {
   section: "barmanCloud",
   title: "The Barman Cloud plugin",
+  releases: known.barmanCloudReleases,
   group: "barmancloud.cnpg.io",
   namespace: operatorsNamespace,
   deployment: "barman-cloud",
@@ -48,6 +52,7 @@ export const barmanCloud: Operator = {
 export const strimzi: Operator = {
   section: "strimzi",
   title: "Strimzi",
+  releases: known.strimziReleases,
   group: "kafka.strimzi.io",
   namespace: strimziNamespace,
   deployment: "strimzi-cluster-operator",
@@ -59,6 +64,7 @@ export const strimzi: Operator = {
 const certManager: Operator = {
   section: "certManager",
   title: "cert-manager",
+  releases: known.certManagerReleases,
   group: "cert-manager.io",
   namespace: certManagerNamespace,
   deployment: "cert-manager",

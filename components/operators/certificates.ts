@@ -2,6 +2,12 @@ import { createHash, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { setCommand } from "../settings/commands.ts";
+import type { Settings } from "../settings/index.ts";
+import type { ClusterApi } from "../cluster/api.ts";
+import { errorUnless, type Finding } from "../cluster/finding.ts";
+import { barmanCloud } from "./catalog.ts";
+import { deploymentAt } from "./deployments.ts";
+import { installsBarmanCloud, usesCertManager } from "./installed.ts";
 import { ManifestError } from "./manifest.ts";
 
 /** A certificate and its key, in PEM format. */
@@ -20,7 +26,7 @@ export interface Certificates {
 
 /**
  * Reads `server.crt`, `server.key`, `client.crt` and `client.key`.
- * @throws ManifestError if one cannot be read or a certificate has expired
+ * @throws ManifestError if one cannot be read
  */
 export function readCertificates(folder: string): Certificates {
   const read = (file: string) => {
@@ -32,13 +38,11 @@ export function readCertificates(folder: string): Certificates {
   };
   const pair = (name: string): KeyPair => {
     const certificate = read(`${name}.crt`);
-    let end: string;
     try {
-      end = new X509Certificate(certificate).validTo;
+      new X509Certificate(certificate);
     } catch (error) {
       throw unusable(folder, `${name}.crt is no certificate in PEM format: ${(error as Error).message}`);
     }
-    if (Date.parse(end) < Date.now()) throw unusable(folder, `${name}.crt was valid until ${end}`);
     return { certificate, key: read(`${name}.key`) };
   };
   const [server, client] = [pair("server"), pair("client")];
@@ -46,6 +50,27 @@ export function readCertificates(folder: string): Certificates {
     .update(JSON.stringify([server, client]))
     .digest("hex");
   return { server, client, checksum };
+}
+
+/** The checksum of the files that the installed plugin runs with, or `cert-manager`; undefined if there is no plugin. */
+export async function certificatesInForce(cluster: ClusterApi): Promise<string | undefined> {
+  const { object: plugin } = await deploymentAt(cluster, barmanCloud.namespace, barmanCloud.deployment);
+  return plugin && (plugin.spec.template.metadata?.annotations?.["checksum/certificates"] ?? "cert-manager");
+}
+
+/** Whether the plugin's certificate files have expired. */
+export async function checkCertificates(cluster: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
+  if (!installsBarmanCloud(settings) || usesCertManager(settings)) return [];
+  const folder = settings.operators.barmanCloud.certificates;
+  const { checksum, ...pairs } = readCertificates(folder);
+  const isInForce = (await certificatesInForce(cluster)) === checksum;
+  return Object.entries(pairs).flatMap(([name, { certificate }]) => {
+    const { validTo } = new X509Certificate(certificate);
+    const text =
+      `operators.barmanCloud.certificates: ${name}.crt in ${folder} was valid until ${validTo}. CloudNativePG neither fails ` +
+      "over nor recovers without its plugin. Renew the files, as docs/operators.md describes";
+    return Date.parse(validTo) < Date.now() ? [errorUnless(isInForce, text)] : [];
+  });
 }
 
 const unusable = (folder: string, cause: string) =>

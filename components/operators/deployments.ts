@@ -16,6 +16,7 @@ export interface Deployment {
   };
   readonly spec: {
     readonly template: {
+      readonly metadata?: { readonly annotations?: Readonly<Record<string, string>> };
       readonly spec: {
         readonly containers: readonly {
           readonly image: string;

@@ -1,12 +1,12 @@
 /** What must be in the cluster before anything is changed: CRDs and operators that somebody else installs. */
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
-import { barmanCloudReleases, cloudNativePgReleases, fits, range, strimziReleases } from "../settings/operators.ts";
-import type { Releases } from "../settings/operators.ts";
-import { kafkaVersionsOf, strimziVersionsFor } from "../settings/strimzi-versions.ts";
-import { error, warning, type Finding } from "../cluster/finding.ts";
+import { isAtLeast, type Releases } from "../settings/operators.ts";
+import { error, errorUnless, warning, type Finding } from "../cluster/finding.ts";
+import { admittedTo } from "../cluster/policies-in-force.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { barmanCloud, cloudNativePg, strimzi, type Operator } from "./catalog.ts";
+import { certificatesInForce } from "./certificates.ts";
 import { deploymentAt, deploymentsOf, imageOf, titleOf, versionOf, watchedNamespaces } from "./deployments.ts";
 import type { Deployment } from "./deployments.ts";
 import * as stack from "./installed.ts";
@@ -25,8 +25,8 @@ const certManagerCrds = ["certificates.cert-manager.io", "issuers.cert-manager.i
 const apiVersion = "v1";
 
 /**
- * Operators with `mode: existing`, and cert-manager if the plugin's certificates are its, that are missing, have a version that
- * does not fit, or do not watch our namespaces.
+ * Operators with `mode: existing`, and cert-manager if the plugin's certificates are its, that are missing, are too old,
+ * or do not watch our namespaces.
  */
 export const checkRequirements = async (cluster: ClusterApi, settings: Settings): Promise<readonly Finding[]> =>
   (
@@ -36,31 +36,24 @@ export const checkRequirements = async (cluster: ClusterApi, settings: Settings)
     ])
   ).flat();
 
-/** Strimzi, and whether its version runs the Kafka of the settings. */
-async function missingStrimzi(cluster: ClusterApi, { operators, kafka }: Settings): Promise<readonly Finding[]> {
+/** What has happened to an operator that the layer uses already stops no update, which could not fix it. */
+const tolerated = (isInUse: boolean, findings: readonly Finding[]): readonly Finding[] =>
+  isInUse ? findings.map(({ text }) => warning(text)) : findings;
+
+async function missingStrimzi(cluster: ClusterApi, { operators }: Settings): Promise<readonly Finding[]> {
   const { namespace } = operators.strimzi;
-  const { findings, deployment } = await missingOperator(cluster, strimzi, strimziReleases, {
+  const { findings, deployment } = await missingOperator(cluster, strimzi, {
     crds: strimziCrds,
     namespace,
     deployment: strimzi.deployment,
     install: "or let this program install it: set operators.strimzi.mode to `install`",
   });
-  if (deployment === undefined) return findings;
-  const version = versionOf(imageOf(deployment)) ?? "";
-  const supported = kafkaVersionsOf[version];
-  return [
+  return tolerated((await admittedTo(cluster, "nx-broker", "operator")).includes(namespace), [
     ...findings,
-    ...(supported === undefined || kafka.strimzi.version in supported
-      ? []
-      : [
-          error(
-            `kafka.strimzi.version: ${kafka.strimzi.version} is not run by Strimzi ${version} in namespace ${namespace}, which runs ` +
-              `${Object.keys(supported).join(", ")}. Choose one of them, or install Strimzi ${strimziVersionsFor(kafka.strimzi.version).join(" or ")}`,
-          ),
-        ]),
-    ...unwatched(deployment, "STRIMZI_NAMESPACE", "nx-broker"),
-    ...(await missingRackRights(cluster)),
-  ];
+    ...(deployment
+      ? [...unwatched(deployment, "STRIMZI_NAMESPACE", "nx-broker"), ...(await missingRackRights(cluster))]
+      : []),
+  ]);
 }
 
 /** Brokers read the zone of their node with a role that the operator must have itself to hand it on. */
@@ -85,14 +78,14 @@ async function missingForPostgresql(cluster: ClusterApi, settings: Settings): Pr
   const install =
     "or let this program install it: set operators.cloudNativePg.mode and operators.barmanCloud.mode to `install`";
   const [operator, plugin] = await Promise.all([
-    missingOperator(cluster, cloudNativePg, cloudNativePgReleases, {
+    missingOperator(cluster, cloudNativePg, {
       crds: cloudNativePgCrds,
       namespace,
       deployment,
       install,
     }),
     stack.usesBarmanCloud(settings)
-      ? missingOperator(cluster, barmanCloud, barmanCloudReleases, {
+      ? missingOperator(cluster, barmanCloud, {
           crds: barmanCloudCrds,
           namespace,
           deployment: barmanCloud.deployment,
@@ -100,7 +93,8 @@ async function missingForPostgresql(cluster: ClusterApi, settings: Settings): Pr
         })
       : undefined,
   ]);
-  return [
+  const isInUse = (await admittedTo(cluster, "nx-persistent", "operator")).includes(namespace);
+  const ofOperator = tolerated(isInUse, [
     ...operator.findings,
     ...(operator.deployment
       ? unwatched(
@@ -110,8 +104,12 @@ async function missingForPostgresql(cluster: ClusterApi, settings: Settings): Pr
           await configuredWatch(cluster, operator.deployment),
         )
       : []),
-    ...(plugin?.findings ?? []),
-  ];
+  ]);
+  // A cluster that gets a missing plugin no longer fails over.
+  const clusters = await cluster.itemsAt<{ readonly spec?: { readonly plugins?: object } }>(
+    "/apis/postgresql.cnpg.io/v1/namespaces/nx-persistent/clusters",
+  );
+  return [...ofOperator, ...tolerated(isInUse && clusters.some(({ spec }) => spec?.plugins), plugin?.findings ?? [])];
 }
 
 /** CloudNativePG reads its variables from a ConfigMap too, which takes precedence. */
@@ -139,8 +137,10 @@ function unwatched(deployment: Deployment, variable: string, ours: string, confi
 
 async function missingCertManager(cluster: ClusterApi): Promise<readonly Finding[]> {
   const problems = await missingCrds(cluster, certManagerCrds);
+  const isInUse = problems.length > 0 && (await certificatesInForce(cluster)) === "cert-manager";
   return problems.map((problem) =>
-    error(
+    errorUnless(
+      isInUse,
       `cert-manager: ${problem}. Install cert-manager 1.x, or let this program install it: set ` +
         "operators.certManager.mode to `install`; or give the certificates as files with " +
         setCommand("operators.barmanCloud.certificates", "FOLDER"),
@@ -165,11 +165,10 @@ interface Found {
 async function missingOperator(
   cluster: ClusterApi,
   operator: Operator,
-  releases: Releases,
   { crds, namespace, deployment: name, install }: Expected,
 ): Promise<Found> {
   const setting = `operators.${operator.section}`;
-  const fix = `Install a version of ${range(releases)}, ${install}`;
+  const fix = `Install version ${operator.releases.oldest} or later, ${install}`;
   const findings = (await missingCrds(cluster, crds)).map((problem) => error(`${setting}: ${problem}. ${fix}`));
   const configured = await deploymentAt(cluster, namespace, name);
   if (configured.state === "forbidden") return { findings };
@@ -188,7 +187,7 @@ async function missingOperator(
       : `${missing}. ${fix}`;
     return { findings: [...findings, error(text)] };
   }
-  const problem = versionProblem(deployment, releases, install);
+  const problem = versionProblem(deployment, operator.releases, install);
   return { findings: problem === undefined ? findings : [...findings, error(`${setting}: ${problem}`)], deployment };
 }
 
@@ -201,9 +200,9 @@ function versionProblem(deployment: Deployment, releases: Releases, install: str
       "digest if you need one"
     );
   }
-  if (fits(releases, version)) return undefined;
+  if (isAtLeast(version, releases.oldest)) return undefined;
   return (
-    `Deployment ${titleOf(deployment)} has version ${version}, and this program needs ${range(releases)}. Install such a ` +
+    `Deployment ${titleOf(deployment)} has version ${version}, and this program needs at least ${releases.oldest}. Install such a ` +
     `version, ${install}`
   );
 }

@@ -1,14 +1,32 @@
 import type { Settings } from "../settings/index.ts";
+import { kafkaVersionsOf } from "../settings/strimzi-versions.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
-import { strimzi } from "./catalog.ts";
-import { deploymentAt, deploymentsOf, imageOf, versionOf } from "./deployments.ts";
+import { cloudNativePg, strimzi, type Operator } from "./catalog.ts";
+import { deploymentAt, deploymentsOf, imageOf, versionOf, type Deployment } from "./deployments.ts";
 import { installsStrimzi, usesStrimzi } from "./installed.ts";
 
 interface Kafka {
   readonly status?: { readonly operatorLastSuccessfulVersion?: string };
 }
 
-/** For a user who may not read the operator's Deployment. Another version would change the brokers' images. */
+/** The Deployment of CloudNativePG, its plugin or Strimzi, where somebody else has installed it. */
+export async function existingDeployment(cluster: ClusterApi, { operators }: Settings, operator: Operator) {
+  const { namespace } = operator === strimzi ? operators.strimzi : operators.cloudNativePg;
+  const { deployment } = operator === cloudNativePg ? operators.cloudNativePg : operator;
+  return (
+    (await deploymentAt(cluster, namespace, deployment)).object ??
+    (await deploymentsOf(cluster, operator))?.find(({ metadata }) => metadata.namespace === namespace)
+  );
+}
+
+/** The versions of Kafka that a Deployment of Strimzi runs; undefined if nobody knows. */
+export function kafkaVersionsRunBy(deployment: Deployment): readonly string[] | undefined {
+  const known = kafkaVersionsOf[versionOf(imageOf(deployment)) ?? ""];
+  const images = deployment.spec.template.spec.containers[0]?.env?.find(({ name }) => name === "STRIMZI_KAFKA_IMAGES");
+  return images?.value?.match(/\d+\.\d+\.\d+(?=\s*=)/g) ?? (known && Object.keys(known));
+}
+
+/** If the operator cannot be read, or has no image of this Kafka. Another version would change the brokers' images. */
 async function lastVersion(cluster: ClusterApi): Promise<string | undefined> {
   const { object } = await cluster.lookUp<List<Kafka>>("/apis/kafka.strimzi.io/v1/namespaces/nx-broker/kafkas");
   return object?.items[0]?.status?.operatorLastSuccessfulVersion;
@@ -18,11 +36,9 @@ async function lastVersion(cluster: ClusterApi): Promise<string | undefined> {
 export async function withRunningStrimzi(cluster: ClusterApi, settings: Settings): Promise<Settings> {
   if (!usesStrimzi(settings) || installsStrimzi(settings)) return settings;
   const { operators } = settings;
-  const { namespace } = operators.strimzi;
-  const found =
-    (await deploymentAt(cluster, namespace, strimzi.deployment)).object ??
-    (await deploymentsOf(cluster, strimzi))?.find(({ metadata }) => metadata.namespace === namespace);
-  const version = found ? versionOf(imageOf(found)) : await lastVersion(cluster);
+  const found = await existingDeployment(cluster, settings, strimzi);
+  const runsKafka = found && kafkaVersionsRunBy(found)?.includes(settings.kafka.strimzi.version) !== false;
+  const version = runsKafka ? versionOf(imageOf(found)) : await lastVersion(cluster);
   if (version === undefined) return settings;
   return { ...settings, operators: { ...operators, strimzi: { ...operators.strimzi, version } } };
 }

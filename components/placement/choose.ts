@@ -3,14 +3,18 @@
  * a node that is missing may be on its way back, and a changed rule restarts the pods.
  */
 import type { V1Node } from "@kubernetes/client-node";
+import { setCommand } from "../settings/commands.ts";
 import type { NodePool, Settings } from "../settings/index.ts";
 import { sameNodes } from "../settings/node-pools.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
+import type { PodStatus } from "../cluster/container-problems.ts";
+import { Refusal } from "../contract/messages.ts";
+import { readDownPods } from "../update/lost-pods.ts";
 import { FreeResources } from "./free-resources.ts";
 import { fewestDomains, nameOf, nodesOf, takesPods } from "./nodes.ts";
 import { hasRule, nodeSelectorOf, type Placed, type Placement } from "./rules.ts";
 import { replicatedStores, type ReplicatedStore, type Servers } from "./stores.ts";
-import { byZone, crowded, reachOf, readVolumes, type Volumes } from "./volumes.ts";
+import { byZone, crowded, reachOf, readVolumes, type Reach, type Volumes } from "./volumes.ts";
 
 interface Context {
   readonly cluster: ClusterApi;
@@ -23,13 +27,21 @@ interface Context {
 
 const manual = 'See "Pods share a node" in docs/on-call.md';
 
+const orElastic = () =>
+  `If the pool gets nodes when pods need them: ${setCommand("nodePools.stateful.elastic", "true")}`;
+
+const names = (nodes: readonly V1Node[]) => nodes.map(nameOf).join(", ");
+
 const nodesNeeded = ({ servers }: ReplicatedStore): number =>
   Math.max(...servers.map(({ pods, perNode }) => Math.ceil(pods / perNode)));
 
 /** Only the settings can tell that a pool has shrunk for good. */
 const isDeclaredSmaller = ({ nodes }: NodePool, needed: number): boolean => nodes !== undefined && nodes.count < needed;
 
-/** The rules, and a warning for each store that lacks its rule, or the nodes for it. */
+/**
+ * The rules, and a warning for each store that lacks its rule, or the nodes for it.
+ * @throws Refusal if a store would outgrow the nodes that its rule needs
+ */
 export async function choosePlacement(
   cluster: ClusterApi,
   settings: Settings,
@@ -48,21 +60,24 @@ export async function choosePlacement(
   return { stores, pools: await largePools(cluster, settings, all ?? []), warnings };
 }
 
-async function decide(store: ReplicatedStore, context: Context): Promise<{ isLimited: boolean; warning?: string }> {
+/** For all of a store's servers together: they share a budget, which is safe above one only if each of them is limited. */
+async function decide(
+  store: ReplicatedStore,
+  context: Context,
+): Promise<{ isLimited: boolean; warning?: string | undefined }> {
   const { pool, nodes } = context;
   const needed = nodesNeeded(store);
-  if (isDeclaredSmaller(pool, needed)) return { isLimited: false };
-  const inForce = await Promise.all(store.servers.map((servers) => keepsRule(store, servers, context)));
-  if (inForce.every(Boolean)) {
-    if (nodes === undefined || nodes.length >= needed) return { isLimited: true };
-    const warning =
-      `${store.title} needs ${needed} nodes and nodePools.stateful has ${nodes.length}, so some of its pods stay Pending. ` +
-      "Add a node, or declare the smaller pool in nodePools.stateful.nodes";
-    return { isLimited: true, warning };
+  const limited = await Promise.all(store.servers.map((servers) => limitedPods(store, servers, context)));
+  const isInForce = limited.every((pods) => pods !== undefined);
+  if (isDeclaredSmaller(pool, needed)) {
+    const warning = `${store.title} loses its limit per node, which needs ${needed} nodes in nodePools.stateful.nodes`;
+    return { isLimited: false, ...(isInForce && { warning }) };
   }
-  if (nodes === undefined || nodes.length < fewestDomains) return { isLimited: false };
+  if (isInForce) return { isLimited: true, warning: await shortageOf(store, limited, context) };
+  if (!pool.elastic && (nodes === undefined || (nodes.length < fewestDomains && !pool.nodes)))
+    return { isLimited: false };
   for (const servers of store.servers) {
-    const obstacle = await obstacleTo(store, servers, context);
+    const obstacle = (await obstacleTo(store, servers, context)) ?? (await obstacleToRestart(store, servers, context));
     if (obstacle === undefined) continue;
     return {
       isLimited: false,
@@ -72,37 +87,83 @@ async function decide(store: ReplicatedStore, context: Context): Promise<{ isLim
   return { isLimited: true };
 }
 
-/** Whether the servers have the rule, and the update neither moves them to another pool nor needs more nodes for them. */
-async function keepsRule({ namespace }: ReplicatedStore, servers: Servers, { cluster, pool }: Context) {
-  const { kind, name, pods, perNode } = servers;
-  const group = kind === "StatefulSet" ? "apps" : "kafka.strimzi.io";
-  const path = `/apis/${group}/v1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}`;
-  const { object: live } = await cluster.lookUp<Placed>(path);
-  if (live === undefined || !hasRule(live)) return false;
-  const isSamePool = sameNodes(nodeSelectorOf(live), pool.nodeSelector);
-  return isSamePool && pods <= Math.max(live.spec?.replicas ?? 0, perNode * fewestDomains);
+const groups = {
+  StatefulSet: "apps",
+  PodDisruptionBudget: "policy",
+  Kafka: "kafka.strimzi.io",
+  KafkaNodePool: "kafka.strimzi.io",
+};
+
+async function readLive(cluster: ClusterApi, namespace: string, { kind, name }: Servers | ReplicatedStore["budget"]) {
+  const path = `/apis/${groups[kind]}/v1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}`;
+  return (await cluster.lookUp<Placed>(path)).object;
+}
+
+/** How many of the servers there are; undefined unless they have the rule, and stay in their pool. */
+async function limitedPods({ namespace }: ReplicatedStore, servers: Servers, { cluster, pool }: Context) {
+  const live = await readLive(cluster, namespace, servers);
+  return live && hasRule(live) && sameNodes(nodeSelectorOf(live), pool.nodeSelector) ? live.spec?.replicas : undefined;
+}
+
+/**
+ * Why a rule in force leaves pods Pending, and what to do.
+ * @param present the number of pods that each of the store's servers has now
+ */
+async function shortageOf(store: ReplicatedStore, present: readonly number[], { pool, nodes, volumes }: Context) {
+  if (nodes === undefined) return undefined;
+  const needed = nodesNeeded(store);
+  if (nodes.length < needed && !pool.elastic) {
+    const lack = `${store.title} needs ${needed} nodes and nodePools.stateful has ${nodes.length}`;
+    const fix = `Add a node, or give up the limit per node by declaring the smaller pool in nodePools.stateful.nodes. ${orElastic()}`;
+    const needsMore = ({ pods, perNode }: Servers, at: number) =>
+      pods > Math.max(present[at] ?? 0, perNode * fewestDomains);
+    if (store.servers.some(needsMore)) throw new Refusal(`${lack}; nothing was changed. ${fix}`);
+    return `${lack}, so some of its pods stay Pending. ${fix}`;
+  }
+  const known = await volumes();
+  const [cause] = store.servers.flatMap(
+    (servers) => (known && crowdedVolumes(reachOf(known, store.namespace, servers, nodes), servers)) ?? [],
+  );
+  return cause && `${store.title} has pods that stay Pending: ${cause}`;
+}
+
+/** Existing volumes that have too few nodes under the limit, and what to do. */
+function crowdedVolumes(reaches: readonly Reach[], { perNode }: Servers): string | undefined {
+  const existing = reaches.filter(({ pod }) => pod !== undefined);
+  const found = crowded(existing, (nodes) => nodes.length * perNode);
+  if (found === undefined) return undefined;
+  const { pods, nodes } = found;
+  return (
+    `the volumes of ${pods.map(({ pod }) => pod).join(", ")} can be used only on ${names(nodes) || "nodes that are not in the pool"}. ` +
+    `Add a node there, or replace ${pods.length - nodes.length * perNode} of these volumes`
+  );
+}
+
+/** A new rule restarts the pods, which would be refused although nobody has changed a setting. */
+async function obstacleToRestart({ namespace }: ReplicatedStore, { prefix }: Servers, { cluster }: Context) {
+  const pods = await cluster.itemsAt<PodStatus>(`/api/v1/namespaces/${namespace}/pods`);
+  const own = pods.filter(({ metadata }) => metadata.name.replace(/-\d+$/, "") === prefix);
+  const [down] = await readDownPods(cluster, own);
+  return down && `${down.cause}. Update again when it runs`;
 }
 
 /** Why the limit per node could leave a pod Pending, and what to do. */
 async function obstacleTo(store: ReplicatedStore, servers: Servers, context: Context): Promise<string | undefined> {
-  const { nodes: all = [] } = context;
+  const { pool, nodes: all = [] } = context;
+  // A Pending pod is what makes such a pool grow.
+  if (pool.elastic) return undefined;
   const nodes = all.filter(takesPods);
-  const names = (some: readonly V1Node[]) => some.map(nameOf).join(", ");
   const needed = nodesNeeded(store);
   if (all.length < needed)
-    return `they need ${needed} nodes, and the pool has ${all.length}. Add nodes and update again`;
+    return `they need ${needed} nodes, and the pool has ${all.length}. Add nodes and update again. ${orElastic()}`;
   const volumes = await context.volumes();
   if (volumes === undefined) return "this user may not list PersistentVolumes. Update once as a user who may";
   const reaches = (among: readonly V1Node[]) => reachOf(volumes, store.namespace, servers, among);
   const limit = (some: readonly V1Node[]) => some.length * servers.perNode;
-  const bound = crowded(reaches(all), limit);
-  if (bound) {
-    const pods = bound.pods.flatMap(({ pod }) => pod ?? []);
-    return pods.length < bound.pods.length
-      ? "the StorageClass may put their new volumes into a zone with too few nodes. Update again when the volumes exist"
-      : `the volumes of ${pods.join(", ")} can be used only on ${names(bound.nodes) || "nodes that are not in the pool"}. ` +
-          `Add a node there, or replace ${pods.length - limit(bound.nodes)} of these volumes, and update again`;
-  }
+  const bound = crowdedVolumes(reaches(all), servers);
+  if (bound !== undefined) return `${bound}, and update again`;
+  if (crowded(reaches(all), limit))
+    return "the StorageClass may put their new volumes into a zone with too few nodes. Update again when the volumes exist";
   if (crowded(reaches(nodes), limit)) {
     return `no pod can move to ${names(all.filter((node) => !takesPods(node)))} now. Update again when all nodes are ready and uncordoned`;
   }
@@ -113,11 +174,21 @@ async function obstacleTo(store: ReplicatedStore, servers: Servers, context: Con
   return full && `too little CPU or memory is free on ${names(full)}. Make room or add a node, and update again`;
 }
 
+async function budgetOf(store: ReplicatedStore, context: Context): Promise<number> {
+  const { cluster, pool, nodes = [] } = context;
+  if (pool.elastic) return 1;
+  const budget = await budgetOn(nodes.filter(takesPods), store, context);
+  if (budget === (await budgetOn(nodes, store, context))) return budget;
+  // Nobody knows whether a node that is away will come back, or has been replaced.
+  const { spec } = (await readLive(cluster, store.namespace, store.budget)) ?? {};
+  return (spec?.kafka?.template?.podDisruptionBudget ?? spec)?.maxUnavailable ?? budget;
+}
+
 /**
  * Without a spare node, evicted pods wait for their own, so the budget must let all of them go. It cannot tell them from pods of
  * several nodes, so it stays at one pod where they can move. Any zone may need the spare node: new volumes can be bound to it.
  */
-async function budgetOf(store: ReplicatedStore, { nodes = [], volumes }: Context): Promise<number> {
+async function budgetOn(nodes: readonly V1Node[], store: ReplicatedStore, { volumes }: Context): Promise<number> {
   const ofOneNode = store.servers.reduce((sum, { perNode }) => sum + perNode, 0);
   if (nodes.length <= nodesNeeded(store) || byZone(nodes).some((zone) => zone.length < 2)) return ofOneNode;
   const known = await volumes();
@@ -133,8 +204,10 @@ async function largePools(cluster: ClusterApi, { nodePools }: Settings, nodes: r
   // The operator makes the poolers' Deployments, without the layer's labels.
   const poolers = await cluster.itemsAt<Placed>("/apis/apps/v1/namespaces/nx-persistent/deployments");
   const inForce = [...deployments, ...poolers].filter(hasRule).map(nodeSelectorOf);
-  return Object.values(nodePools).filter(
+  return Object.values<NodePool>(nodePools).filter(
     (pool) =>
-      nodesOf(pool, nodes).length >= fewestDomains || inForce.some((labels) => sameNodes(labels, pool.nodeSelector)),
+      pool.elastic === true ||
+      nodesOf(pool, nodes).length >= fewestDomains ||
+      inForce.some((labels) => sameNodes(labels, pool.nodeSelector)),
   );
 }

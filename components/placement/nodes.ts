@@ -1,5 +1,6 @@
 /** Which nodes a pod or a volume may use, by the scheduler's rules. */
-import type { V1Node, V1NodeSelector, V1NodeSelectorRequirement, V1Taint } from "@kubernetes/client-node";
+import type { V1Node, V1Taint } from "@kubernetes/client-node";
+import { selects, type NodeSelection } from "../cluster/node-selection.ts";
 
 export const hostnameLabel = "kubernetes.io/hostname";
 export const zoneLabel = "topology.kubernetes.io/zone";
@@ -11,12 +12,8 @@ export const fewestDomains = 3;
 export const expendable = (pods: number): number => Math.ceil(pods / fewestDomains);
 
 /** A node pool of the settings, or a pod's spec. */
-export interface NodeChoice {
-  readonly nodeSelector?: Readonly<Record<string, string>> | undefined;
+export interface NodeChoice extends NodeSelection {
   readonly tolerations?: readonly Partial<Record<"key" | "operator" | "value" | "effect", string | undefined>>[];
-  readonly affinity?: {
-    readonly nodeAffinity?: { readonly requiredDuringSchedulingIgnoredDuringExecution?: V1NodeSelector };
-  };
 }
 
 export const nameOf = ({ metadata }: V1Node): string => metadata?.name ?? "";
@@ -27,27 +24,6 @@ export const isLost = ({ status }: V1Node): boolean =>
   status?.conditions?.some(({ type, status }) => type === "Ready" && status !== "True") ?? false;
 
 export const takesPods = (node: V1Node): boolean => !isLost(node) && node.spec?.unschedulable !== true;
-
-function meets(value: string | undefined, { operator, values = [] }: V1NodeSelectorRequirement): boolean {
-  if (value === undefined) return operator === "NotIn" || operator === "DoesNotExist";
-  if (operator === "In") return values.includes(value);
-  if (operator === "NotIn") return !values.includes(value);
-  if (operator === "Gt") return Number(value) > Number(values[0]);
-  if (operator === "Lt") return Number(value) < Number(values[0]);
-  return operator === "Exists";
-}
-
-/** Whether a node affinity allows the node. */
-export const allows = (selector: V1NodeSelector | undefined, node: V1Node): boolean =>
-  selector?.nodeSelectorTerms.some(
-    ({ matchExpressions = [], matchFields = [] }) =>
-      matchExpressions.every((each) => meets(node.metadata?.labels?.[each.key], each)) &&
-      matchFields.every((each) => meets(nameOf(node), each)),
-  ) ?? true;
-
-export const selects = ({ nodeSelector = {}, affinity }: NodeChoice, node: V1Node): boolean =>
-  Object.entries(nodeSelector).every(([key, value]) => node.metadata?.labels?.[key] === value) &&
-  allows(affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution, node);
 
 /** Taints for a node's condition, such as a cordon, which end with it. */
 const temporary =

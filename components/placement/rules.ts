@@ -16,14 +16,20 @@ export interface Placement {
 
 type PodRules = NodeChoice & { readonly topologySpreadConstraints?: readonly Constraint[] };
 
-/** The fields of a StatefulSet, Deployment, Pooler, KafkaNodePool or Kafka that placement reads. */
+/** The fields of a StatefulSet, Deployment, PodDisruptionBudget, Pooler, KafkaNodePool or Kafka that placement reads. */
 export interface Placed {
   readonly metadata?: { readonly name?: string; readonly namespace?: string };
   readonly spec?: {
     readonly replicas?: number;
     readonly instances?: number;
     readonly template?: { readonly spec?: PodRules; readonly pod?: PodRules };
-    readonly kafka?: { readonly template?: object };
+    readonly maxUnavailable?: number;
+    readonly kafka?: {
+      readonly template?: {
+        readonly podDisruptionBudget?: { readonly maxUnavailable: number };
+        readonly bootstrapService?: { readonly metadata: { readonly annotations: object } };
+      };
+    };
   };
 }
 
@@ -74,10 +80,14 @@ function requiring(object: Placed, rule: Partial<Constraint>): Placed {
 
 function evicting(object: Placed, maxUnavailable: number): Placed {
   const { kafka } = object.spec ?? {};
-  const budget = kafka
-    ? { kafka: { ...kafka, template: { ...kafka.template, podDisruptionBudget: { maxUnavailable } } } }
-    : { maxUnavailable };
-  return { ...object, spec: { ...object.spec, ...budget } };
+  if (!kafka) return { ...object, spec: { ...object.spec, maxUnavailable } };
+  // An update waits only for `Kafka`, which must therefore change with the limits of its pools.
+  const annotations = {
+    ...kafka.template?.bootstrapService?.metadata.annotations,
+    "bana.data/limited-per-node": "true",
+  };
+  const changed = { podDisruptionBudget: { maxUnavailable }, bootstrapService: { metadata: { annotations } } };
+  return { ...object, spec: { ...object.spec, kafka: { ...kafka, template: { ...kafka.template, ...changed } } } };
 }
 
 /** The inputs of a resource of this Pulumi type, with the rules that apply to it. */

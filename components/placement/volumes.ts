@@ -1,6 +1,7 @@
 import type { V1Node, V1PersistentVolume, V1StorageClass } from "@kubernetes/client-node";
 import type { ClusterApi, List } from "../cluster/api.ts";
-import { allows, zoneOf } from "./nodes.ts";
+import { allows } from "../cluster/node-selection.ts";
+import { zoneOf } from "./nodes.ts";
 import type { Servers } from "./stores.ts";
 
 /** The nodes on which a pod can mount its volume. */

@@ -3,8 +3,9 @@ import { clientsOf, type ClientSettings } from "../settings/clients.ts";
 import { removeCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
-import { error, warning, type Finding } from "../cluster/finding.ts";
-import { isOfDataLayer, isOwnNamespace } from "../contract/names.ts";
+import { errorUnless, warning, type Finding } from "../cluster/finding.ts";
+import { admittedTo } from "../cluster/policies-in-force.ts";
+import { isOfDataLayer, isOwnNamespace, namespaces } from "../contract/names.ts";
 import { selects } from "../ownership/hand-made/comparison/selector.ts";
 
 /** Whether the clients' namespaces are as the settings say. */
@@ -23,7 +24,13 @@ async function checkNamespace(cluster: ClusterApi, name: string, client: ClientS
   const { namespace, podLabels, egressPolicy } = client;
   if ((await cluster.lookUp(`/api/v1/namespaces/${namespace}`)).state === "absent") {
     const create = `kubectl create namespace ${namespace}`;
-    return [error(`clients.${name}.namespace: there is no namespace ${namespace}. Create it: \`${create}\``)];
+    const admitted = await Promise.all(namespaces.map((own) => admittedTo(cluster, own, "clients")));
+    return [
+      errorUnless(
+        admitted.flat().includes(namespace),
+        `clients.${name}.namespace: there is no namespace ${namespace}. Create it: \`${create}\``,
+      ),
+    ];
   }
   if (!egressPolicy) return [];
   const path = `/apis/networking.k8s.io/v1/namespaces/${namespace}/networkpolicies`;
@@ -31,9 +38,14 @@ async function checkNamespace(cluster: ClusterApi, name: string, client: ClientS
     !isOfDataLayer(metadata?.labels) &&
     spec?.policyTypes?.includes("Egress") === true &&
     selects(spec.podSelector ?? {}, podLabels);
-  if ((await cluster.lookUp<List<V1NetworkPolicy>>(path)).object?.items.some(deniesEgress) ?? true) return [];
+  const policies = (await cluster.lookUp<List<V1NetworkPolicy>>(path)).object?.items;
+  if (policies === undefined || policies.some(deniesEgress)) return [];
   return [
-    error(
+    errorUnless(
+      policies.some(
+        ({ metadata, spec }) =>
+          metadata?.name === `allow-client-${name}` && selects(spec?.podSelector ?? {}, podLabels),
+      ),
       `clients.${name}.egressPolicy: no NetworkPolicy in namespace ${namespace} restricts the egress of these pods, so the data ` +
         `layer's would cut them off from everything else. They need none: ${removeCommand(["clients", name, "egressPolicy"])}`,
     ),

@@ -3,7 +3,7 @@ import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import { refused, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
-import { namespaceOf, policiesInForce } from "./live.ts";
+import { namespaceOf, policiesInForce } from "../cluster/policies-in-force.ts";
 
 interface DaemonSet {
   readonly spec: {

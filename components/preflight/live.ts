@@ -1,5 +1,5 @@
-import type { V1NetworkPolicy, V1NetworkPolicyPeer } from "@kubernetes/client-node";
-import type { Answer, ClusterApi } from "../cluster/api.ts";
+import type { V1PodSpec, V1StatefulSet } from "@kubernetes/client-node";
+import type { Answer, ClusterApi, Sent } from "../cluster/api.ts";
 import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
 
 /** The object of a planned resource as it is in the cluster. */
@@ -14,10 +14,16 @@ export function liveObject(cluster: ClusterApi, resource: PlannedResource): Prom
 export const anyMayExist = async (cluster: ClusterApi, resources: readonly PlannedResource[]): Promise<boolean> =>
   (await Promise.all(resources.map((each) => liveObject(cluster, each)))).some(({ state }) => state !== "absent");
 
-/** The network policies of a namespace as they are now. */
-export const policiesInForce = (cluster: ClusterApi, namespace: string): Promise<readonly V1NetworkPolicy[]> =>
-  cluster.itemsAt(`/apis/networking.k8s.io/v1/namespaces/${namespace}/networkpolicies`);
+/** The pod template of Redis as it is now. Every layer has it, with what the setting `pods` gives to all pods. */
+export async function podSpecInForce(cluster: ClusterApi): Promise<Sent<V1PodSpec> | undefined> {
+  return (await liveStatefulSet(cluster, "nx-broker", "nx-redis"))?.spec?.template?.spec;
+}
 
-/** The namespace that a policy of this program selects. */
-export const namespaceOf = (peer: V1NetworkPolicyPeer | undefined): string | undefined =>
-  peer?.namespaceSelector?.matchLabels?.["kubernetes.io/metadata.name"];
+export async function liveStatefulSet(cluster: ClusterApi, namespace: string, name: string) {
+  return (await cluster.lookUp<Sent<V1StatefulSet>>(`/apis/apps/v1/namespaces/${namespace}/statefulsets/${name}`))
+    .object;
+}
+
+/** The image that has written a StatefulSet's data. Unknown during a rollout: the template's may never have started. */
+export const rolledOutImage = ({ spec, status }: Sent<V1StatefulSet> = {}): string | undefined =>
+  status?.currentRevision === status?.updateRevision ? spec?.template?.spec?.containers?.[0]?.image : undefined;

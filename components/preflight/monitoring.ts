@@ -1,17 +1,13 @@
 import { setCommand } from "../settings/commands.ts";
 import { monitoringInUse, type Settings } from "../settings/index.ts";
-import { error, refused, warning, type Finding } from "../cluster/finding.ts";
+import { errorUnless, refused, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { operatorKinds } from "../monitoring/discovery.ts";
-import { namespaceOf, policiesInForce } from "./live.ts";
+import { admittedTo } from "../cluster/policies-in-force.ts";
 
 /** Whether the policies in force let a Prometheus read the metrics, from a namespace that exists. */
 async function isRead(cluster: ClusterApi): Promise<boolean> {
-  const policies = await policiesInForce(cluster, "nx-broker");
-  const policy = policies.find(({ metadata }) => metadata?.name?.endsWith("-from-prometheus"));
-  // The client library's model has another name for `from`.
-  const [rule] = (policy?.spec?.ingress ?? []) as readonly { readonly from?: readonly object[] }[];
-  const namespace = namespaceOf(rule?.from?.[0]);
+  const [namespace] = await admittedTo(cluster, "nx-broker", "prometheus");
   return namespace !== undefined && (await cluster.lookUp(`/api/v1/namespaces/${namespace}`)).state !== "absent";
 }
 
@@ -36,7 +32,8 @@ export async function checkMonitoring(cluster: ClusterApi, settings: Settings): 
       : []),
     ...(missing.length > 0
       ? [
-          error(
+          errorUnless(
+            (await admittedTo(cluster, "nx-broker", "prometheus")).includes(namespace),
             `monitoring.discovery: the CRDs ${missing.join(", ")} are missing. Install the Prometheus operator; or, if your Prometheus ` +
               `finds its targets by annotations, ${setCommand("monitoring.discovery", "annotations")}`,
           ),

@@ -1,8 +1,9 @@
 import { setCommand, removeCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import type { ClusterApi, LiveObject } from "../cluster/api.ts";
-import { error, refused, warning, type Finding } from "../cluster/finding.ts";
+import { error, errorUnless, refused, warning, type Finding } from "../cluster/finding.ts";
 import { isOfDataLayer, namespaces } from "../contract/names.ts";
+import { podSpecInForce } from "./live.ts";
 
 const enforce = "pod-security.kubernetes.io/enforce";
 
@@ -34,7 +35,10 @@ export async function checkNamespaces(cluster: ClusterApi, settings: Settings): 
           `update would delete them with all data. Leave them to it: ${removeCommand(["cluster", "givenNamespaces"])}`,
       ),
     missing.length > 0 &&
-      error(`cluster.givenNamespaces: there is no namespace ${missing.join(", ")}. Have them created`),
+      errorUnless(
+        (await podSpecInForce(cluster)) !== undefined,
+        `cluster.givenNamespaces: there is no namespace ${missing.join(", ")}. Have them created`,
+      ),
     open.length > 0 &&
       warning(
         `cluster.givenNamespaces: Pod Security is not enforced as restricted. Ask for \`kubectl label namespaces ${open.join(" ")} ` +

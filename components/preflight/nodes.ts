@@ -5,7 +5,9 @@ import { kindOf, type PlannedResource } from "../capacity/workload.ts";
 import { workloadsOf } from "../capacity/workloads.ts";
 import { warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
-import { blockingTaints, nameOf, nodesOf, selects } from "../placement/nodes.ts";
+import { selects } from "../cluster/node-selection.ts";
+import { usesCloudNativePg } from "../operators/installed.ts";
+import { blockingTaints, nameOf, nodesOf } from "../placement/nodes.ts";
 
 /**
  * Whether there are nodes for each pool, with the labels that Kafka's racks need, and one for each server that must have its own.
@@ -19,9 +21,12 @@ export async function checkNodes(
   const { object: list } = await cluster.lookUp<List<Node>>("/api/v1/nodes");
   if (!list) return [];
   const nodes = nodesOf(settings.nodePools.stateful, list.items);
+  const { elastic } = settings.nodePools.stateful;
   const texts = [
     ...(["stateful", "default"] as const).flatMap((name) => withoutNodes(name, settings.nodePools[name], list.items)),
-    ...(nodes.length > 0 ? [...withoutRack(settings, nodes), ...tooFew(planned, nodes.length)] : []),
+    ...withoutRack(settings, nodes),
+    ...(nodes.length > 0 && !elastic ? tooFew(planned, nodes.length) : []),
+    ...(nodes.length > 1 || elastic ? singleDefaultNode(settings, list.items) : []),
   ];
   return texts.map(warning);
 }
@@ -43,6 +48,15 @@ function withoutNodes(name: string, pool: NodePool, nodes: readonly Node[]): rea
     `nodePools.${name}: every node of it has a taint that its pods do not tolerate, such as ${key}; ${wait}. Tolerate it: ` +
       `${setCommand(["nodePools", name, "tolerations", 0, "key"], key)} and ` +
       setCommand(["nodePools", name, "tolerations", 0, "operator"], "Exists"),
+  ];
+}
+
+function singleDefaultNode(settings: Settings, all: readonly Node[]): readonly string[] {
+  const [only, ...others] = nodesOf(settings.nodePools.default, all);
+  if (!usesCloudNativePg(settings) || only === undefined || others.length > 0) return [];
+  return [
+    `nodePools.default: ${nameOf(only)} is its only node, and runs pods that PostgreSQL needs for a failover. Their ` +
+      "disruption budgets can also block its drain. Add a second node",
   ];
 }
 

@@ -31,6 +31,6 @@ export class PlanCheck {
 
   async #check(cluster: ClusterApi | undefined, settings: Settings): Promise<void> {
     if (cluster) await checkCluster(cluster, settings, this.#planned);
-    await checkCapacity(settings.nodePools, this.#planned);
+    await checkCapacity(settings.nodePools, this.#planned, settings.postgresql.active);
   }
 }

@@ -1,9 +1,10 @@
+import type { V1StatefulSet } from "@kubernetes/client-node";
 import type { Settings } from "../settings/index.ts";
 import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
 import { refused, warning, type Finding } from "../cluster/finding.ts";
-import type { ClusterApi } from "../cluster/api.ts";
+import type { ClusterApi, Sent } from "../cluster/api.ts";
 import { usesCloudNativePg } from "../operators/installed.ts";
-import { liveObject } from "./live.ts";
+import { liveObject, rolledOutImage } from "./live.ts";
 
 /** The major version that this program is made for. */
 const supported = 17;
@@ -19,16 +20,13 @@ export function majorOf(image: string): number | undefined {
 }
 
 /** The fields of a `Cluster` or StatefulSet that tell the version. */
-interface Server {
-  readonly spec?: {
-    readonly imageName?: string;
-    readonly template?: { readonly spec: { readonly containers: readonly { readonly image: string }[] } };
-  };
+type Server = Sent<V1StatefulSet> & {
+  readonly spec?: { readonly imageName?: string };
   /** What the data in the volumes is of. */
   readonly status?: { readonly pgDataImageInfo?: { readonly majorVersion?: number } };
-}
+};
 
-const imageOf = ({ spec }: Server) => spec?.imageName ?? spec?.template?.spec.containers[0]?.image ?? "";
+const imageOf = (server: Server) => server.spec?.imageName ?? rolledOutImage(server) ?? "";
 
 /** The major version of a server's data; undefined if nobody knows. */
 function majorOfData(server: Server): number | undefined {

@@ -1,38 +1,32 @@
 /** What is looked up in the cluster before an update changes anything. */
 import * as pulumi from "@pulumi/pulumi";
-import type { Settings } from "../settings/index.ts";
-import type { PlannedResource } from "../capacity/workload.ts";
 import type { Finding } from "../cluster/finding.ts";
-import type { ClusterApi } from "../cluster/api.ts";
 import { describeRights } from "../cluster/rights.ts";
 import { log, Refusal } from "../contract/messages.ts";
+import { checkCertificates } from "../operators/certificates.ts";
 import { checkRemovals } from "../operators/removal.ts";
 import { checkRequirements } from "../operators/requirements.ts";
 import { checkInstalls } from "../operators/second-install.ts";
 import { checkApiServer, checkCilium } from "./api-server.ts";
 import { checkCapture } from "./capture.ts";
+import type { Check } from "./check.ts";
 import { checkClients } from "./clients.ts";
-import { checkCloudNativePgVersion } from "./cloudnative-pg-version.ts";
+import { checkTypesenseUpgrade, checkValkey } from "./data-formats.ts";
 import { checkDns, checkDnsPods } from "./dns.ts";
 import { checkKafkaRetention } from "./kafka-retention.ts";
 import { checkLimits } from "./limits.ts";
 import { checkMonitoring } from "./monitoring.ts";
 import { checkNamespaces } from "./namespaces.ts";
 import { checkNodes } from "./nodes.ts";
+import { operatorVersionChecks } from "./operator-versions.ts";
 import { checkPlatform } from "./platform.ts";
 import { checkPostgresqlVersion } from "./postgresql-version.ts";
 import { checkPriorityClass } from "./priority-class.ts";
+import { checkProviderVersion } from "./provider-version.ts";
 import { checkRedisEviction } from "./redis-eviction.ts";
 import { checkSecrets } from "./secrets.ts";
 import { checkSingleServer } from "./single-server.ts";
 import { checkStorage } from "./storage.ts";
-
-/** Compares a cluster with the settings and the resources that they make. */
-type Check = (
-  cluster: ClusterApi,
-  settings: Settings,
-  planned: readonly PlannedResource[],
-) => Promise<readonly Finding[]>;
 
 const checks: readonly Check[] = [
   checkPlatform,
@@ -40,9 +34,13 @@ const checks: readonly Check[] = [
   checkRemovals,
   checkInstalls,
   checkRequirements,
-  checkCloudNativePgVersion,
+  checkCertificates,
+  ...operatorVersionChecks,
+  checkProviderVersion,
   checkStorage,
   checkPostgresqlVersion,
+  checkValkey,
+  checkTypesenseUpgrade,
   checkSingleServer,
   checkCapture,
   checkKafkaRetention,

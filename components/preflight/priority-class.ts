@@ -1,6 +1,7 @@
 import type { Settings } from "../settings/index.ts";
-import { error, type Finding } from "../cluster/finding.ts";
+import { errorUnless, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
+import { podSpecInForce } from "./live.ts";
 
 /** Whether the PriorityClass exists: without it, no pod is created. */
 export async function checkPriorityClass(cluster: ClusterApi, { pods }: Settings): Promise<readonly Finding[]> {
@@ -9,7 +10,8 @@ export async function checkPriorityClass(cluster: ClusterApi, { pods }: Settings
   const found = await cluster.lookUp(`/apis/scheduling.k8s.io/v1/priorityclasses/${name}`);
   if (found.state !== "absent") return [];
   return [
-    error(
+    errorUnless(
+      (await podSpecInForce(cluster))?.priorityClassName === name,
       `pods.priorityClassName: there is no PriorityClass ${name}, so that no pod could be created. Create it: ` +
         `\`kubectl create priorityclass ${name} --value=1000000\``,
     ),

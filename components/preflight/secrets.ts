@@ -1,11 +1,11 @@
 import { backupStore, storeInUse, type Settings } from "../settings/index.ts";
 import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
-import { error, warning, type Finding } from "../cluster/finding.ts";
+import { errorUnless, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import type { Namespace } from "../contract/names.ts";
 import { podMakers } from "../kubernetes/pod-makers.ts";
 import { caKey, loginKeys } from "../object-store/secret-keys.ts";
-import { anyMayExist } from "./live.ts";
+import { anyMayExist, podSpecInForce } from "./live.ts";
 
 /** A Secret that the settings name, and this program does not create. */
 interface Named {
@@ -86,8 +86,10 @@ export async function checkSecrets(
       const users = planned.filter(
         (resource) => kindOf(resource) === usersOfStore[namespace] && metadataOf(resource).namespace === namespace,
       );
-      const runs = await anyMayExist(cluster, users);
-      return [runs ? warning(text) : error(text)];
+      const { imagePullSecrets = [] } = (await podSpecInForce(cluster)) ?? {};
+      const isInForce =
+        imagePullSecrets.some(({ name }) => name === secret.name) || (await anyMayExist(cluster, users));
+      return [errorUnless(isInForce, text)];
     }),
   );
   return (await Promise.all(findings)).flat();

@@ -4,6 +4,7 @@ import { parseQuantity } from "../settings/quantity.ts";
 import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
 import { error, refused, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
+import { sizeOf } from "../kubernetes/volume-sizes.ts";
 import { liveObject } from "./live.ts";
 
 export interface StorageClass {
@@ -120,9 +121,13 @@ async function fixedVolumes(cluster: ClusterApi, planned: readonly PlannedResour
     if (wanted === undefined) return [];
     const path = `/api/v1/namespaces/${metadataOf(resource).namespace}/persistentvolumeclaims`;
     const claims = await cluster.itemsAt<Claim>(path);
-    return claims.filter(
+    const small = claims.filter(
       (claim) => wanted.has(claim) && bytes(claim.spec.resources.requests.storage) < bytes(wanted.size),
     );
+    if (small.length === 0) return [];
+    // An operator's object that has the size already cannot be set back.
+    const { object: live = {} } = await liveObject(cluster, resource);
+    return small.map((claim) => ({ ...claim, isInForce: bytes(sizeOf(live)) === bytes(wanted.size) }));
   });
   const claims = (await Promise.all(growing)).flat();
   if (claims.length === 0) return [];
@@ -132,12 +137,11 @@ async function fixedVolumes(cluster: ClusterApi, planned: readonly PlannedResour
   return fixed.flatMap(({ metadata: { name } }) => {
     const affected = claims.filter(({ spec }) => spec.storageClassName === name);
     if (affected.length === 0) return [];
+    const text =
+      `the volumes ${affected.map(({ metadata }) => metadata.name).join(", ")} cannot grow: StorageClass ${name} does not allow ` +
+      `it. If its driver can, allow it: \`kubectl patch storageclass ${name} --patch '{"allowVolumeExpansion":true}'\``;
     return [
-      refused(
-        `the volumes ${affected.map(({ metadata }) => metadata.name).join(", ")} cannot grow: StorageClass ${name} does not allow ` +
-          `it. If its driver can, allow it: \`kubectl patch storageclass ${name} --patch '{"allowVolumeExpansion":true}'\`. ` +
-          "Otherwise set `storage` back",
-      ),
+      affected.every(({ isInForce }) => isInForce) ? warning(text) : refused(`${text}. Otherwise set \`storage\` back`),
     ];
   });
 }

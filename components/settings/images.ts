@@ -11,7 +11,7 @@ export const images = z.strictObject({
     .describe("PostgreSQL 17, for primary, replica and the Jobs that run psql")
     .default("postgres:17-alpine"),
   pgbouncer: image()
-    .describe("PgBouncer. The specification pins 1.24.1; its known vulnerabilities are fixed in 1.25.2")
+    .describe("PgBouncer. The specification pins 1.24.1, which has known vulnerabilities: see docs/versions.md")
     .default("ghcr.io/icoretech/pgbouncer-docker:1.24.1"),
   cloudNativePgPostgresql: image()
     .describe(

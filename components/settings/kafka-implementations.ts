@@ -40,24 +40,18 @@ function kafkaFitsOperator(
   { mode, version: operator }: OperatorsSettings["strimzi"],
   context: z.core.$RefinementCtx,
 ): void {
-  // An existing operator is judged by the version that runs.
-  if (mode === "existing" && strimziVersionsFor(version).length > 0) return;
   const supported = kafkaVersionsOf[operator];
-  if (supported === undefined) {
-    context.addIssue({
-      code: "custom",
-      path: ["operators", "strimzi", "version"],
-      message: `is not known to this program, which knows ${Object.keys(kafkaVersionsOf).join(", ")}`,
-      params: { suggestion: strimziVersionsFor(version).at(-1) ?? Object.keys(kafkaVersionsOf).at(-1) },
-    });
-  } else if (!(version in supported)) {
-    const fitting = strimziVersionsFor(version);
-    const alternative = fitting.length > 0 ? `. Strimzi ${fitting.join(" and ")} would run it` : "";
-    context.addIssue({
-      code: "custom",
-      path: ["kafka", "strimzi", "version"],
-      message: `is not run by Strimzi ${operator}, which runs ${Object.keys(supported).join(", ")}${alternative}`,
-      params: { suggestion: Object.keys(supported)[0] },
-    });
-  }
+  // For an existing or unknown operator, preflight reads the versions from its Deployment.
+  if (mode === "existing" || supported === undefined || version in supported) return;
+  const fitting = strimziVersionsFor(version);
+  const alternative =
+    fitting.length > 0
+      ? `Strimzi ${fitting.join(" and ")} would run it`
+      : "A later Kafka needs a later operators.strimzi.version";
+  context.addIssue({
+    code: "custom",
+    path: ["kafka", "strimzi", "version"],
+    message: `is not run by Strimzi ${operator}, which runs ${Object.keys(supported).join(", ")}. ${alternative}`,
+    params: { suggestion: "VERSION" },
+  });
 }

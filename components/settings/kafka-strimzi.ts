@@ -45,6 +45,7 @@ export const kafkaStrimzi = z
       .string()
       .regex(/^\d+\.\d+\.\d+$/, "is not a version, such as 4.1.1")
       .describe("Kafka version, which the operator must support. A change triggers a rolling restart")
+      // renovate: apache/kafka
       .default("4.1.1"),
     metadataVersion: z
       .string()
@@ -70,8 +71,8 @@ export const kafkaStrimzi = z
     cruiseControl: resources("Cruise Control", { cpu: "100m", memory: "768Mi" }, { cpu: "1", memory: "1Gi" }),
   })
   .superRefine(({ version, metadataVersion }, context) => {
-    const own = metadataVersionOf(version);
-    if (metadataVersion === undefined || own === undefined || line(metadataVersion) <= line(own)) return;
+    const own = metadataVersionOf(version) ?? version.replace(/\.\d+$/, "");
+    if (metadataVersion === undefined || line(metadataVersion) <= line(own)) return;
     context.addIssue({
       code: "custom",
       path: ["metadataVersion"],

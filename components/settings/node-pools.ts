@@ -23,16 +23,21 @@ const nodes = z.strictObject({
 });
 
 const nodePool = (name: string) =>
-  z
-    .strictObject({
-      nodeSelector: z
-        .record(labelKey(), labelValue())
-        .describe("Node selector of the pods; `{}` allows any node")
-        .default({ "node.kubernetes.io/pool": name }),
-      tolerations: z.array(toleration).describe("Tolerations of the pods").default([]),
-      nodes: nodes.optional().describe("Optional size of the pool, which enables the check in docs/capacity.md"),
-    })
-    .prefault({});
+  z.strictObject({
+    nodeSelector: z
+      .record(labelKey(), labelValue())
+      .describe("Node selector of the pods; `{}` allows any node")
+      .default({ "node.kubernetes.io/pool": name }),
+    tolerations: z.array(toleration).describe("Tolerations of the pods").default([]),
+    nodes: nodes.optional().describe("Optional size of the pool, which enables the check in docs/capacity.md"),
+  });
+
+const elastic = z
+  .boolean()
+  .optional()
+  .describe(
+    "The pool gets a new node whenever a pod needs one, by an autoscaler or a surge upgrade: see docs/placement.md",
+  );
 
 type NodeLabels = Readonly<Record<string, string>>;
 
@@ -44,8 +49,8 @@ export function sameNodes(a: NodeLabels, b: NodeLabels): boolean {
 
 export const nodePools = z
   .strictObject({
-    stateful: nodePool("stateful").describe("Node pool for the data stores"),
-    default: nodePool("default").describe("Node pool for operators, exporters and Jobs"),
+    stateful: nodePool("stateful").extend({ elastic }).prefault({}).describe("Node pool for the data stores"),
+    default: nodePool("default").prefault({}).describe("Node pool for operators, exporters and Jobs"),
   })
   .superRefine(({ stateful, default: other }, context) => {
     if (stateful.nodes === undefined || other.nodes === undefined) return;

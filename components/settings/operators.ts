@@ -14,8 +14,10 @@ export interface Releases {
   readonly image: string;
   readonly tag: (version: string) => string;
   readonly manifest: (version: string) => string;
-  /** Versions that fit this program: from the first, below the second. */
-  readonly fits: readonly [from: string, below: string];
+  /** The first version that has all that this program uses. */
+  readonly oldest: string;
+  /** From this version on, an update warns. */
+  readonly untested: string;
   /** SHA-256 of the manifests that this program was tested with. */
   readonly sha256: Readonly<Record<string, string>>;
 }
@@ -27,7 +29,8 @@ export const cloudNativePgReleases: Releases = {
   manifest: (version) =>
     `https://raw.githubusercontent.com/cloudnative-pg/cloudnative-pg/v${version}/releases/cnpg-${version}.yaml`,
   // 1.30 has DatabaseRole and the primary's lease.
-  fits: ["1.30.0", "1.31.0"],
+  oldest: "1.30.0",
+  untested: "1.31.0",
   sha256: {
     "1.30.0": "f8bede43fe4ee0d478c2355b204a36876b2ae4faac60f2a9452280b293da3b88",
     "1.30.2": "ea4cc355b394e10661d30c6b409cefb19029dd973bccb76b1ed8c789985bc68c",
@@ -40,7 +43,8 @@ export const barmanCloudReleases: Releases = {
   tag: (version) => `v${version}`,
   manifest: (version) =>
     `https://raw.githubusercontent.com/cloudnative-pg/plugin-barman-cloud/v${version}/manifest.yaml`,
-  fits: ["0.12.0", "1.0.0"],
+  oldest: "0.12.0",
+  untested: "1.0.0",
   sha256: { "0.14.0": "691e598b4591e83e23586d3394a8fedef429586a01d1a1b56ab8b80e9fa6ccb0" },
 };
 
@@ -54,7 +58,8 @@ export const strimziReleases: Releases = {
   manifest: (version) =>
     `https://github.com/strimzi/strimzi-kafka-operator/releases/download/${version}/strimzi-cluster-operator-${version}.yaml`,
   // 1.0 removed all API versions but v1. components/settings/strimzi-versions.ts has the known versions.
-  fits: ["1.0.0", "1.3.0"],
+  oldest: "1.0.0",
+  untested: "1.3.0",
   sha256: {},
 };
 
@@ -63,19 +68,14 @@ export const certManagerReleases: Releases = {
   image: "quay.io/jetstack/cert-manager-controller",
   tag: (version) => `v${version}`,
   manifest: (version) => `https://github.com/cert-manager/cert-manager/releases/download/v${version}/cert-manager.yaml`,
-  fits: ["1.19.0", "2.0.0"],
+  oldest: "1.19.0",
+  untested: "2.0.0",
   sha256: { "1.21.3": "c04a51295adda2b1a775146751f973e787190778c7f35180861d9678876e5c74" },
 };
 
-/** Whether a version `X.Y.Z` is in the range. */
-export function fits({ fits: [from, below] }: Releases, version: string): boolean {
-  const order = (text: string) =>
-    (semver.exec(text)?.slice(1) ?? []).reduce((sum, part) => sum * 10_000 + Number(part), 0);
-  return semver.test(version) && order(from) <= order(version) && order(version) < order(below);
-}
-
-/** The range in words. */
-export const range = ({ fits: [from, below] }: Releases): string => `at least ${from} and below ${below}`;
+/** Compares two versions `X.Y.Z`. */
+export const isAtLeast = (version: string, other: string): boolean =>
+  version.localeCompare(other, "en", { numeric: true }) >= 0;
 
 const operator = (releases: Releases, version: string, caveat = "") =>
   z.strictObject({
@@ -88,7 +88,7 @@ const operator = (releases: Releases, version: string, caveat = "") =>
     version: z
       .string()
       .regex(semver, "is not a version, such as 1.30.0")
-      .describe(`Version to install: ${range(releases)}${caveat}`)
+      .describe(`Version to install: at least ${releases.oldest}${caveat}`)
       .default(version),
     manifest: z
       .string()
@@ -118,8 +118,8 @@ function versionIsUsable(releases: Releases) {
       return;
     }
     const suggestion = Object.keys(releases.sha256).at(-1);
-    if (!fits(releases, given.version)) {
-      const message = `does not fit this program, which needs ${range(releases)}`;
+    if (!semver.test(given.version) || !isAtLeast(given.version, releases.oldest)) {
+      const message = `does not fit this program, which needs at least ${releases.oldest}`;
       context.addIssue({ code: "custom", path: ["version"], message, params: { suggestion } });
     } else if (given.sha256 === undefined && releases.sha256[given.version] === undefined) {
       const source = given.manifest ?? releases.manifest(given.version);
@@ -139,6 +139,7 @@ function versionIsUsable(releases: Releases) {
 
 export const operators = z
   .strictObject({
+    // renovate: ghcr.io/cloudnative-pg/cloudnative-pg
     cloudNativePg: operator(cloudNativePgReleases, "1.30.2", ". A new data layer requires at least 1.30.1")
       .extend({
         namespace: objectName().describe("Namespace of an existing operator").default(operatorsNamespace),
@@ -158,6 +159,7 @@ export const operators = z
       })
       .superRefine(versionIsUsable(cloudNativePgReleases))
       .prefault({}),
+    // renovate: ghcr.io/cloudnative-pg/plugin-barman-cloud
     barmanCloud: operator(barmanCloudReleases, "0.14.0")
       .extend({
         certificates: z
@@ -171,6 +173,7 @@ export const operators = z
       })
       .superRefine(versionIsUsable(barmanCloudReleases))
       .prefault({}),
+    // renovate: quay.io/jetstack/cert-manager-controller
     certManager: operator(certManagerReleases, "1.21.3")
       .extend({
         mode: z
@@ -184,6 +187,7 @@ export const operators = z
       })
       .superRefine(versionIsUsable(certManagerReleases))
       .prefault({}),
+    // renovate: quay.io/strimzi/operator
     strimzi: operator(strimziReleases, "1.0.1")
       .extend({
         mode: z

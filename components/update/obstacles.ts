@@ -11,7 +11,7 @@ export type Workload = Sent<V1Deployment & V1StatefulSet & V1Job>;
 export const podsOf = (api: ClusterApi, { metadata, spec }: Workload, pollMs: number) =>
   pollPods(api, metadata?.namespace ?? "", spec?.selector?.matchLabels ?? {}, pollMs);
 
-const revisionOf = ({ metadata: { labels = {} } }: PodStatus) =>
+export const revisionOf = ({ metadata: { labels = {} } }: PodStatus) =>
   labels["controller-revision-hash"] ?? labels["pod-template-hash"];
 
 const byAge = (a: PodStatus, b: PodStatus) =>

@@ -9,12 +9,8 @@ type Changed = Workload & {
 };
 
 /** The labels of the pods that this change stops before their replacements run; undefined if it stops none. */
-export function stoppedBy(before: Workload, { kind, metadata, spec }: Workload) {
-  if (kind === "Kafka" || kind === "KafkaNodePool") {
-    const cluster = metadata?.labels?.["strimzi.io/cluster"] ?? metadata?.name ?? "";
-    return isDeepStrictEqual(before.spec, spec) ? undefined : { "strimzi.io/name": `${cluster}-kafka` };
-  }
-  // CloudNativePG restarts no server while another is down, and a Deployment's pods can start on other nodes.
+export function stoppedBy(before: Workload, { kind, spec }: Workload) {
+  // CloudNativePG and Strimzi postpone unsafe restarts themselves, and a Deployment's pods can start on other nodes.
   const restarts = kind === "StatefulSet" && !isDeepStrictEqual(before.spec?.template, spec?.template);
   return restarts && spec?.replicas !== 0 ? spec?.selector?.matchLabels : undefined;
 }
@@ -45,8 +41,8 @@ function restartOfCluster(before: Changed, after: Changed): string | undefined {
 export function describeRestart(before: Changed, after: Changed & ObjectReference): string | undefined {
   const { kind, spec } = after;
   const pods = spec?.replicas === 1 ? "its only pod" : "its pods, one at a time";
-  const rolls =
-    kind === "StatefulSet" ? `restarts ${pods}` : `restarts ${pods}, unless Strimzi can apply the change online`;
-  const text = kind === "Cluster" ? restartOfCluster(before, after) : stoppedBy(before, after) && rolls;
+  if (kind.startsWith("Kafka") && !isDeepStrictEqual(before.spec, spec))
+    return `${titleOf(after)} restarts ${pods}, unless Strimzi can apply the change online`;
+  const text = kind === "Cluster" ? restartOfCluster(before, after) : stoppedBy(before, after) && `restarts ${pods}`;
   return text && `${titleOf(after)} ${text}`;
 }

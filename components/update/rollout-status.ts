@@ -1,7 +1,7 @@
 /** How far the rollout of a Deployment or StatefulSet is. Only reads. */
 import type { ClusterApi } from "../cluster/api.ts";
 import type { PodStatus } from "../cluster/container-problems.ts";
-import { readLostPods } from "./lost-pods.ts";
+import { describePending, readDownPods } from "./lost-pods.ts";
 import { podsOf, readObstacles, stuckOnFormerImage, type Workload } from "./obstacles.ts";
 import type { Pending } from "./wait.ts";
 
@@ -22,18 +22,24 @@ export async function readRollout(api: ClusterApi, live: Workload, pollMs: numbe
   const pods = await podsOf(api, live, pollMs);
   const { observedGeneration, replicas, updatedReplicas, readyReplicas = 0 } = live.status ?? {};
   // A Deployment does not count the pods that terminate.
-  const lost = await readLostPods(
+  const down = await readDownPods(
     api,
     pods.filter(({ metadata }) => live.kind !== "Deployment" || !metadata.deletionTimestamp),
   );
-  const withLost = { ...live, status: { ...live.status, readyReplicas: readyReplicas + lost.size } };
-  if (readyReplicas > 0 && pendingRollout(withLost) === undefined) return { lacksOnly: [...lost.values()].join("; ") };
+  const lost = down.filter(({ isLost }) => isLost).map(({ cause }) => cause);
+  const withLost = { ...live, status: { ...live.status, readyReplicas: readyReplicas + lost.length } };
+  if (readyReplicas > 0 && pendingRollout(withLost) === undefined) return { lacksOnly: lost.join("; ") };
   const mayLoadData = pods.length > 0 && pods.every((pod) => pod.status?.phase === "Running");
+  // No obstacle by itself: an autoscaler may add a node.
+  const pending = pods.flatMap((pod) => describePending(pod) ?? []).slice(0, 1);
   return {
-    status,
+    status: [status, ...pending].join("; "),
     stage: [observedGeneration, replicas, updatedReplicas, readyReplicas].join(),
     needsMs: mayLoadData ? startupMs(live) : 0,
-    obstacles: new Map([...(await readObstacles(api, live, pods)), ...lost]),
+    obstacles: new Map([
+      ...(await readObstacles(api, live, pods)),
+      ...down.map(({ name, cause }) => [name, cause] as const),
+    ]),
     outdated: stuckOnFormerImage(live, pods),
   };
 }

@@ -3,6 +3,7 @@ import type { KafkaSettings, KafkaStrimziSettings, NodePool, ResourceSettings } 
 import { backend, search } from "../../contract/endpoint.ts";
 import { withFastEviction } from "../../kubernetes/pod.ts";
 import { brokerNumbers } from "../broker-numbers.ts";
+import { asReported } from "./config.ts";
 import { brokers } from "./endpoints.ts";
 import { goals } from "./goals.ts";
 import { podTemplate, readOnlyContainer, restrictedContainer } from "./pod-template.ts";
@@ -43,7 +44,7 @@ function configuration(settings: KafkaSettings) {
     "message.max.bytes": numbers.maxMessageBytes,
     "socket.request.max.bytes": numbers.maxRequestBytes,
     "auto.create.topics.enable": false,
-    ...settings.config,
+    ...asReported(settings.config),
   };
 }
 

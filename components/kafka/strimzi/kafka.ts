@@ -12,6 +12,7 @@ import { keepsSize } from "../../kubernetes/volume-sizes.ts";
 import { sharedVariables } from "../shared-variables.ts";
 import { clientUser, KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
 import { explainFailures } from "./conditions.ts";
+import { refuseThreadJumps } from "./config.ts";
 import { customResource, reconciled } from "./custom-resource.ts";
 import { brokers, cluster, pools } from "./endpoints.ts";
 import { kafkaCluster, metrics, rebalanceTemplate } from "./kafka-cluster.ts";
@@ -175,7 +176,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
         ...own,
         protect,
         dependsOn: [...poolObjects, exporters, rebalance],
-        hooks: { onError: [this.#onError] },
+        hooks: { beforeUpdate: [refuseThreadJumps()], onError: [this.#onError] },
         customTimeouts: { create: "20m", update: "60m" },
       },
     );

@@ -29,7 +29,7 @@ import { operatorObject } from "./object.ts";
 import { poolerSpec } from "./pooler.ts";
 import { clusterBackup } from "./recovery.ts";
 import { settling } from "./settled.ts";
-import { mayHaveData, type LiveClusters } from "./state.ts";
+import { isBeingReplaced, mayHaveData, type LiveClusters } from "./state.ts";
 import { Watchdog } from "./watchdog/watchdog.ts";
 
 /** ConfigMap with the scripts that run in the operator's pods. */
@@ -200,7 +200,8 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     });
     // A recovery that failed leaves a cluster without data: another target makes it again, and it can be deleted at once.
     const isKept = recovery === undefined || mayHaveData(name, args.live);
-    const { hooks, ready } = settling(name, args.api, args.live.get(name));
+    const isReplaced = !isStopped && isBeingReplaced(name, plannedClusters(settings), args.live);
+    const { hooks, ready } = settling(name, args.api, args.live.get(name), isReplaced);
     const cluster = operatorObject<ClusterSpec>("Cluster", name, spec, {
       parent: this,
       dependsOn: [...dependsOn],

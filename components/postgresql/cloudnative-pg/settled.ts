@@ -97,8 +97,9 @@ function wayOut(name: string, cluster: ClusterState): string {
  * Pulumi's provider could wait for, is still true from before a change, and says nothing when a recovery fails.
  *
  * @param live the cluster before the update, if it exists
+ * @param isReplaced whether a recovery replaces it, which must not fail for the fault that it is to fix
  */
-export function settling(name: string, api: ClusterApi, live: ClusterState | undefined) {
+export function settling(name: string, api: ClusterApi, live: ClusterState | undefined, isReplaced = false) {
   let hasWaited = false;
   const afterChange = new pulumi.ResourceHook(`${name}-until-settled`, ({ urn }) => {
     hasWaited = true;
@@ -118,12 +119,14 @@ export function settling(name: string, api: ClusterApi, live: ClusterState | und
     ready: (opts: pulumi.CustomResourceOptions): pulumi.Resource => {
       const pending = live && pendingWork(live);
       const isPreview = pulumi.runtime.isDryRun();
-      if (isPreview && pending !== undefined) {
+      if (isReplaced && pending !== undefined) {
+        void log.warn(`Not waiting for PostgreSQL cluster ${name}, which a recovery replaces: ${pending}`);
+      } else if (isPreview && pending !== undefined) {
         void log.warn(
           `PostgreSQL cluster ${name}: ${pending}. An update waits for the servers whose nodes are up. ${updateMarker}`,
         );
       }
-      const waits = !isPreview && (live === undefined || pending !== undefined);
+      const waits = !isPreview && (live === undefined || (pending !== undefined && !isReplaced));
       return new pulumi.Stash(
         `${name}-awaited`,
         { input: new Date().toISOString() },

@@ -1,4 +1,4 @@
-import { hibernation } from "./clusters.ts";
+import { hibernation, type PlannedCluster } from "./clusters.ts";
 
 /** The parts of a live `Cluster` that tell what the operator has done, and has left to do. */
 export interface ClusterState {
@@ -81,3 +81,7 @@ export const mayHaveData = (name: string, live: LiveClusters): boolean => {
   const cluster = live.get(name);
   return cluster !== undefined && !hasNoData(cluster);
 };
+
+/** Whether a recovery from this cluster's backups is under way, or has taken its place. */
+export const isBeingReplaced = (name: string, planned: readonly PlannedCluster[], live: LiveClusters): boolean =>
+  planned.some((each) => each.recovery?.from === name && (each.isActive || !mayHaveData(each.name, live)));

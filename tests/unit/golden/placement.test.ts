@@ -1,4 +1,5 @@
 import { beforeAll, expect, jest, test } from "@jest/globals";
+import { log } from "../../../components/contract/messages.ts";
 import { choosePlacement } from "../../../components/placement/choose.ts";
 import type { Placed } from "../../../components/placement/rules.ts";
 import type { Settings } from "../../../components/settings/index.ts";
@@ -13,12 +14,17 @@ const nodes = ["stateful", "default"].flatMap((pool) =>
     status: { allocatable: { cpu: "8", memory: "32Gi" } },
   })),
 );
+const warned = jest.spyOn(log, "warn").mockResolvedValue();
 let resources: readonly Planned[];
 
 beforeAll(async () => {
   // The plan's own cluster answers no look-up.
   jest.doMock("../../../components/placement/choose.ts", () => ({
     choosePlacement: (_: unknown, settings: Settings) => choosePlacement(clusterWith(nodes), settings),
+  }));
+  jest.doMock("../../../components/kafka/strimzi/lost-pods.ts", () => ({
+    ...jest.requireActual<object>("../../../components/kafka/strimzi/lost-pods.ts"),
+    readLostKafkaPods: () => "a pod is lost",
   }));
   ({ resources } = await planOf("production"));
 }, 120_000);
@@ -68,4 +74,11 @@ test("no topology key occurs twice, which a strategic merge patch could not appl
     "topology.kubernetes.io/zone",
     "kubernetes.io/hostname",
   ]);
+});
+
+test("beside a lost broker, an update waits for Kafka's users but not for Kafka", () => {
+  const skip = ["metadata", "annotations", "pulumi.com/skipAwait"];
+  expect(find("Kafka", "nx")).toHaveProperty(skip, "true");
+  expect(warned).toHaveBeenCalledWith(expect.stringMatching(/^Not waiting for Kafka.*a pod is lost/));
+  expect(ofKind("KafkaUser")[0]).not.toHaveProperty(skip);
 });

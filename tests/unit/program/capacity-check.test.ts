@@ -21,13 +21,21 @@ const deployment = {
 };
 
 /** Checks them on so many nodes of one core. */
-function checkOn(count: number | undefined): Promise<void> {
+function checkOn(count: number | undefined, ...clusters: string[]): Promise<void> {
   const nodes = count === undefined ? {} : { nodes: { count, cpu: 1, memory: "4Gi" } };
   const { nodePools } = settingsSchema.parse({
     cluster: { context: "any" },
     nodePools: { stateful: { nodeSelector, ...nodes } },
   });
-  return checkCapacity(nodePools, [deployment]);
+  const spec = {
+    instances: 1,
+    storage: { size: "1Gi" },
+    resources: { requests: { cpu: "1" } },
+    affinity: { nodeSelector },
+  };
+  const type = "kubernetes:postgresql.cnpg.io/v1:Cluster";
+  const planned = clusters.map((name) => ({ type, inputs: { metadata: { name, namespace: "any" }, spec } }));
+  return checkCapacity(nodePools, [deployment, ...planned], "active");
 }
 
 let warn: jest.SpiedFunction<typeof pulumi.log.warn>;
@@ -57,4 +65,10 @@ test("pods with a place only while no node is down are a warning", async () => {
 test("pods on nodes that are not declared pass without a word", async () => {
   await checkOn(undefined);
   expect(warn).not.toHaveBeenCalled();
+});
+
+test("a recovery without a place is a warning", async () => {
+  await checkOn(3, "active", "recovered");
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("has no place for"));
+  await expect(checkOn(2, "active")).rejects.toThrow(NoCapacity);
 });

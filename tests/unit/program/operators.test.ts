@@ -16,7 +16,7 @@ import { checkRequirements } from "../../../components/operators/requirements.ts
 import { withoutDescriptions } from "../../../components/operators/transform.ts";
 import { InvalidSettings, readSettings } from "../../../components/settings/index.ts";
 import type { NodePool, Settings } from "../../../components/settings/index.ts";
-import { cloudNativePgReleases, fits } from "../../../components/settings/operators.ts";
+import { cloudNativePgReleases, isAtLeast } from "../../../components/settings/operators.ts";
 import { clusterWith } from "./cluster.ts";
 import type { TestObject } from "./cluster.ts";
 
@@ -66,10 +66,10 @@ describe("settings", () => {
     expect(problemsWith({ operators: known, images })).toBe("");
   });
 
-  test("refuse a version that does not fit, and name the range", () => {
-    expect(problemsWith({ operators: { cloudNativePg: { version: "1.31.0" } } })).toMatch(
-      /at least 1\.30\.0 and below 1\.31\.0/,
-    );
+  test("refuse a version that is too old, but no newer one", () => {
+    expect(problemsWith({ operators: { cloudNativePg: { version: "1.29.1" } } })).toMatch(/at least 1\.30\.0/);
+    const cloudNativePg = { version: "1.31.0", sha256: "0".repeat(64) };
+    expect(problemsWith({ operators: { cloudNativePg }, images: { cloudNativePg: "operator:1.31.0" } })).toBe("");
   });
 
   test("refuse the default image of another version", () => {
@@ -351,9 +351,7 @@ describe("what the cluster must have", () => {
   test("is a Deployment of a version that fits", async () => {
     const old = deployment("postgres/cnpg-controller-manager", "cloudnative-pg:1.28.0");
     expect(await findings([...crds, old, plugin])).toEqual([
-      expect.stringMatching(
-        /^error: .* has version 1\.28\.0, and this program needs at least 1\.30\.0 and below 1\.31\.0/,
-      ),
+      expect.stringMatching(/^error: .* has version 1\.28\.0, and this program needs at least 1\.30\.0/),
     ]);
     expect(await findings(crds)).toEqual([
       expect.stringMatching(/no Deployment cnpg-controller-manager in namespace postgres/),
@@ -406,10 +404,13 @@ describe("what the cluster must have", () => {
 
   test("tells its version, which the names of images in a mirror contain", async () => {
     const onStrimzi = settingsWith({ postgresql: {}, objectStore: {}, kafka: { implementation: "strimzi" } });
-    const running = deployment("strimzi/by-helm", "quay.io/strimzi/operator:1.2.0", [], { app: "strimzi" });
+    const running = (tag: string) =>
+      deployment("strimzi/by-helm", `quay.io/strimzi/operator:${tag}`, [], { app: "strimzi" });
     const versionWith = async (objects: readonly TestObject[]) =>
       (await withRunningStrimzi(clusterWith(objects), onStrimzi)).operators.strimzi.version;
-    expect(await versionWith([running])).toBe("1.2.0");
+    expect(await versionWith([running("1.0.0")])).toBe("1.0.0");
+    // That one has no image of Kafka 4.1.1.
+    expect(await versionWith([running("1.2.0")])).toBe("1.0.1");
     expect(await versionWith([])).toBe("1.0.1");
   });
 
@@ -434,8 +435,8 @@ test.each([
   ["1.29.9", false],
   ["1.30.0", true],
   ["1.30.12", true],
-  ["1.31.0", false],
-  ["2.0.0", false],
+  ["1.4.0", false],
+  ["2.0.0", true],
 ])("CloudNativePG %s fits: %s", (version, expected) => {
-  expect(fits(cloudNativePgReleases, version)).toBe(expected);
+  expect(isAtLeast(version, cloudNativePgReleases.oldest)).toBe(expected);
 });

@@ -45,6 +45,8 @@ async function choose(has: readonly TestObject[], given: object = {}, forbidden?
   return { ...placement, budgets };
 }
 
+const elastic = { nodePools: { stateful: { elastic: true } } };
+const declared = (count: number) => ({ nodePools: { stateful: { nodes: { count, cpu: "8", memory: "32Gi" } } } });
 const cordoned = { spec: { unschedulable: true } };
 const lost = { status: { conditions: [{ type: "Ready", status: "Unknown" }] } };
 
@@ -108,6 +110,31 @@ describe("a layer without the rules", () => {
     expect(await choose(has)).toMatchObject({ stores: [], warnings: matching(text, text, text) });
   });
 
+  test("gets none for a store that has a pod on a lost node, whose restart would be refused", async () => {
+    const pod = named("v1", "Pod", "nx-broker/nx-redis-0", { spec: { nodeName: "w3", containers: [] } });
+    for (const given of [{}, elastic]) {
+      const { budgets, warnings } = await choose([...nodes("aaaa", lost), pod], given);
+      expect(Object.keys(budgets)).toEqual(["Kafka", "Typesense"]);
+      expect(warnings).toEqual(matching(/^Redis.* is on node w3/));
+    }
+  });
+
+  test.each(["", "a", "abc", "aabbc"])(
+    "gets them, and budgets of one, in an elastic pool with zones %j",
+    async (zones) => {
+      expect(await choose(nodes(zones), elastic)).toMatchObject({
+        budgets: { Kafka: 1, Typesense: 1, Redis: 1 },
+        pools: [{ elastic: true }],
+        warnings: [],
+      });
+    },
+  );
+
+  test("is told of the setting if the pool has fewer nodes than declared", async () => {
+    const text = /the pool has 1.*stateful\.elastic true/;
+    expect((await choose(nodes("a"), declared(6))).warnings).toEqual(matching(text, text, text));
+  });
+
   test("gets none from a user who cannot see the volumes", async () => {
     expect((await choose(nodes("abc"), {}, /persistentvolumes/)).stores).toEqual([]);
   });
@@ -151,10 +178,56 @@ describe("a layer with the rules", () => {
       expect((await update(nodes("ab"), { nodePools: { stateful } })).stores).toEqual([]);
   });
 
-  test("grows without a Pending pod", async () => {
-    const larger = { kafka: { ...production.kafka, brokers: 4 }, redis: { ...production.redis, masters: 5 } };
-    const { budgets, warnings } = await update(nodes("abc"), larger);
-    expect(budgets).toEqual({ Redis: 5 });
-    expect(warnings).toEqual(matching(/^Kafka.* they need 4 nodes, and the pool has 3/));
+  const budgetsInForce = ({ Kafka, Redis }: { Kafka: number; Redis: number }) => [
+    named("policy/v1", "PodDisruptionBudget", "nx-broker/nx-redis", { spec: { maxUnavailable: Redis } }),
+    named("kafka.strimzi.io/v1", "Kafka", "nx-broker/nx", {
+      spec: { kafka: { template: { podDisruptionBudget: { maxUnavailable: Kafka } } } },
+    }),
+  ];
+
+  test.each([
+    ["a dead node is replaced", lost, { Kafka: 2, Redis: 3 }],
+    ["a drained node is replaced", cordoned, { Kafka: 2, Redis: 3 }],
+    ["its spare node is drained", cordoned, { Kafka: 1, Redis: 1 }],
+  ])("keeps its budgets while %s", async (_, last, budgets) => {
+    expect((await update([...nodes("aaaa", last), ...budgetsInForce(budgets)])).budgets).toEqual(budgets);
   });
+
+  test("frees a drain that is stuck on budgets of one", async () => {
+    const has = [...nodes("abc", cordoned), ...budgetsInForce({ Kafka: 1, Redis: 1 })];
+    expect((await update(has)).budgets).toEqual({ Kafka: 2, Redis: 3 });
+  });
+
+  test("is warned when a node was replaced in another zone than its volumes", async () => {
+    const bound = volumes("data-0-nx-kafka", "aab");
+    expect((await update([...nodes("aab"), ...bound])).warnings).toEqual([]);
+    expect(await update([...nodes("abb"), ...bound])).toMatchObject({
+      budgets: { Kafka: 2 },
+      warnings: matching(/^Kafka.*Pending.*nx-kafka-0, nx-kafka-1 can be used only on w0/),
+    });
+  });
+
+  test("gets more Redis pods on the same nodes", async () => {
+    const redis = { ...production.redis, masters: 5 };
+    expect(await update(nodes("abc"), { redis })).toMatchObject({ budgets: { Redis: 5 }, warnings: [] });
+  });
+
+  test("does not lose them to a broker without a node, unless the pool is declared that small", async () => {
+    const kafka = { ...production.kafka, brokers: 4 };
+    await expect(update(nodes("abc"), { kafka, ...declared(6) })).rejects.toThrow(/Kafka needs 4 nodes .* has 3/);
+    expect((await update(nodes("abc"), { kafka, ...elastic })).budgets).toEqual({ Kafka: 1, Redis: 1 });
+    expect((await update(nodes("abca", cordoned), { kafka })).budgets).toHaveProperty("Kafka");
+    const { budgets, warnings } = await update(nodes("abc"), { kafka, ...declared(3) });
+    expect(budgets).toEqual({ Redis: 3 });
+    expect(warnings).toEqual(matching(/^Kafka loses its limit/));
+  });
+});
+
+test("the Kafka object, which an update waits for, changes when its pools get their limits", async () => {
+  const bootstrapService = { metadata: { annotations: { "checksum/pools": "any" } } };
+  const template = { podDisruptionBudget: { maxUnavailable: 1 }, bootstrapService };
+  const kafka = { metadata: { name: "nx" }, spec: { kafka: { template } } };
+  const limited = applyPlacement(await choose(nodes("aaaa")), "Kafka", kafka);
+  expect(limited).toMatchObject(kafka);
+  expect(limited).not.toEqual(kafka);
 });

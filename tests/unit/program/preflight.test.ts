@@ -82,6 +82,20 @@ describe("nodes", () => {
     ).toEqual([]);
   });
 
+  test("of the pool `default` must be two for a failover, unless PostgreSQL has one node anyway", async () => {
+    const settings = { postgresql: { implementation: "cloudnative-pg", backup: { enabled: false } } };
+    const withMore = (...names: string[]) => [
+      ...pools({}),
+      ...names.map((pool) => node(pool, { "node.kubernetes.io/pool": pool })),
+    ];
+    expect(await findings({ has: withMore("stateful"), settings })).toEqual(
+      matching(/^warning: nodePools\.default: b is its only node/),
+    );
+    expect(await findings({ has: withMore("stateful", "default"), settings })).toEqual([]);
+    expect(await findings({ has: withMore(), settings })).toEqual([]);
+    expect(await findings({ has: withMore("stateful") })).toEqual([]);
+  });
+
   test("need a zone only for Kafka on Strimzi", async () => {
     expect(await findings({ has: pools({}) })).toEqual([]);
     const settings = { kafka: { implementation: "strimzi" } };

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "@jest/globals";
 import { unreadiness } from "../../../components/kafka/strimzi/conditions.ts";
+import { checkThreadPools } from "../../../components/kafka/strimzi/config.ts";
 import { kafkaCluster } from "../../../components/kafka/strimzi/kafka-cluster.ts";
 import { nodePools } from "../../../components/kafka/strimzi/node-pools.ts";
 import { kafkaTopic, objectNameOf, refuseFewerPartitions } from "../../../components/kafka/strimzi/topics.ts";
@@ -63,9 +64,9 @@ describe("settings", () => {
       '"4.3.0" is not run by Strimzi 1.0.1, which runs 4.1.0, 4.1.1, 4.1.2, 4.2.0. Strimzi 1.1.0 and 1.2.0 would run it',
     );
     expect(problemsOf(strimzi("4.1.1"), installed("1.2.0"))).toContain("which runs 4.2.0");
-    expect(problemsOf(strimzi("4.1.1"), installed("1.2.9"))).toContain("is not known to this program");
+    expect(problemsOf(strimzi("4.2.2"), installed("1.3.1"))).toBe("");
     expect(problemsOf(strimzi("4.3.0"))).toBe("");
-    expect(problemsOf(strimzi("3.9.0"))).toContain("is not run by Strimzi 1.0.1");
+    expect(problemsOf(strimzi("4.2.2"))).toBe("");
   });
 
   test("the metadata version cannot be newer than Kafka", () => {
@@ -119,6 +120,30 @@ describe("the Kafka object", () => {
       image: "mirror/quay.io/strimzi/kafka:1.0.1-kafka-4.1.1",
       brokerRackInitImage: "mirror/quay.io/strimzi/operator:1.0.1",
     });
+  });
+});
+
+describe("kafka.config", () => {
+  test.each([
+    ["group.coordinator.rebalance.protocols", " classic , consumer", "classic,consumer"],
+    ["auto.create.topics.enable", "False", "false"],
+    ["log.flush.interval.messages", "+09223372036854775807", "9223372036854775807"],
+    ["log.message.timestamp.type", "LogAppendTime ", "LogAppendTime"],
+  ])("has %s as Kafka reports it", (key, value, reported) => {
+    expect(clusterOf({ config: { [key]: value } }).kafka.config).toMatchObject({ [key]: reported });
+  });
+
+  const fetchers = (count?: number) => ({ spec: clusterOf({ config: { "num.replica.fetchers": count } }) });
+
+  test.each([
+    [2, 8, 4],
+    [7, 2, 4],
+    [4, undefined, 2],
+    [undefined, 3, 2],
+  ])("cannot take threads from %s to %s, but to %s and back", (now, wanted, step) => {
+    expect(() => checkThreadPools(fetchers(now), fetchers(wanted))).toThrow(`["num.replica.fetchers"]' ${step}`);
+    checkThreadPools(fetchers(now), fetchers(step));
+    checkThreadPools(fetchers(step), fetchers(now));
   });
 });
 

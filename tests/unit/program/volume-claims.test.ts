@@ -1,6 +1,7 @@
 import { expect, test } from "@jest/globals";
 import * as pulumi from "@pulumi/pulumi";
 import { VolumeClaims } from "../../../components/kubernetes/volume-claims.ts";
+import { clusterWith } from "./cluster.ts";
 
 /** Part of the SDK's request to the engine. */
 interface RegisterResourceRequest {
@@ -29,7 +30,7 @@ test("a claim stays in the cluster when its store leaves the stack, and is prote
     },
   });
   for (const protect of [true, false]) {
-    const claims = new VolumeClaims({ storageClass: "standard", protect });
+    const claims = new VolumeClaims({ storageClass: "standard", protect, api: clusterWith([]) });
     const claim = claims.claim(`nx-postgresql-${String(protect)}-0`, "nx-persistent", "1Gi", {});
     await new Promise<void>((resolve) => {
       (claim as pulumi.CustomResource).id.apply(() => {

@@ -1,0 +1,67 @@
+import { afterEach, expect, jest, test } from "@jest/globals";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { rootCertificates } from "node:tls";
+import { checkCertificates, readCertificates } from "../../../components/operators/certificates.ts";
+import { clusterWith } from "./cluster.ts";
+import { definitions, kafka, onExistingOperators, strimzi } from "./operator-objects.ts";
+import { findings, matching, named, settingsWith } from "./preflight.ts";
+
+afterEach(() => void jest.restoreAllMocks());
+
+test.each([
+  ["redis", "mirror:5000/valkey/redis:7-alpine", "valkey/valkey:9", [/^refused/]],
+  ["redis", "redis:8.2", "valkey/valkey:9", [/^refused/]],
+  ["redis", "redis:7.2.4-alpine", "valkey/valkey:9", []],
+  ["redis", "valkey/valkey:8", "valkey/valkey:9", []],
+  ["redis", undefined, "valkey/valkey:9", []],
+  ["redis", "redis:7-alpine", "redis:8-alpine", []],
+  ["typesense", "typesense/typesense:27.1", "typesense/typesense:30.2", [/^warning.*snapshot/]],
+  ["typesense", "typesense/typesense:27.1", "typesense/typesense:29.1", []],
+  ["typesense", "typesense/typesense:30.1", "typesense/typesense:30.2", []],
+  ["typesense", undefined, "typesense/typesense:30.2", []],
+])("images.%s from %s to %s: %p", async (store, image, wanted, expected) => {
+  const place = store === "redis" ? "nx-broker/nx-redis" : "nx-search/nx-typesense";
+  const live = named("apps/v1", "StatefulSet", place, { spec: { template: { spec: { containers: [{ image }] } } } });
+  const found = await findings({ has: image ? [live] : [], settings: { images: { [store]: wanted } } });
+  expect(found).toEqual(matching(...expected));
+});
+
+test.each(["existing", "install"])("a Strimzi that no table knows tells its versions of Kafka: %s", async (mode) => {
+  const operator = strimzi("1.3.1", { STRIMZI_KAFKA_IMAGES: "4.2.2=kafka:1.3.1-kafka-4.2.2\n" });
+  const isOurs = mode === "install";
+  const operators = { strimzi: { mode, ...(isOurs && { version: "1.3.1", sha256: "0".repeat(64) }) } };
+  const errorsWith = async (version: string) => {
+    const settings = { operators, kafka: { implementation: "strimzi", strimzi: { version } } };
+    const [has, plans] = isOurs ? [[kafka()], [operator]] : [[...definitions, operator], []];
+    const found = await findings({ settings, has, plans: [...plans, kafka(version)] });
+    return found.filter((text) => !text.startsWith("warning"));
+  };
+  expect(await errorsWith("4.2.2")).toEqual([]);
+  expect(await errorsWith("4.1.1")).toEqual(matching(/^error: .*Strimzi 1\.3\.1, which runs 4\.2\.2,/));
+});
+
+test("a Kubernetes provider that adopts no objects is a warning", async () => {
+  expect(await findings({})).toEqual([]);
+  const provider = jest.requireActual<{ getVersion(): string }>("@pulumi/kubernetes/utilities.js");
+  jest.spyOn(provider, "getVersion").mockReturnValue("4.29.0");
+  expect(await findings({})).toEqual(matching(/^warning: @pulumi\/kubernetes 4\.29\.0/));
+});
+
+test("expired certificates stop an update only if the plugin does not have them yet", async () => {
+  const certificates = mkdtempSync(path.join(tmpdir(), "certificates-"));
+  for (const file of ["server.crt", "server.key", "client.crt", "client.key"])
+    writeFileSync(path.join(certificates, file), rootCertificates[0] ?? "");
+  const settings = settingsWith({ ...onExistingOperators, operators: { barmanCloud: { certificates } } });
+  const levels = async (year: number, checksum: string) => {
+    jest.spyOn(Date, "now").mockReturnValue(Date.UTC(year));
+    const template = { metadata: { annotations: { "checksum/certificates": checksum } } };
+    const plugin = named("apps/v1", "Deployment", "cnpg-system/barman-cloud", { spec: { template } });
+    return (await checkCertificates(clusterWith([plugin]), settings)).map(({ level }) => level);
+  };
+  expect(await levels(2020, "other")).toEqual([]);
+  expect(await levels(2200, "other")).toEqual(["error", "error"]);
+  expect(await levels(2200, readCertificates(certificates).checksum)).toEqual(["warning", "warning"]);
+  rmSync(certificates, { recursive: true });
+});

@@ -1,6 +1,6 @@
 # Pull request: previews every stack, with the policy pack as mandatory, and posts the preview as a comment.
 # Push to main: runs the tests, then updates the same stacks, production last, each after its environment's approval.
-# Every night: detects drift, that is changes to the clusters outside Pulumi.
+# Every night, or by hand: detects drift, that is changes to the clusters outside Pulumi.
 #
 # Each stack needs three environments: STACK (its required reviewers approve the update), preview-STACK and drift-STACK. Each has
 # the secrets PULUMI_ACCESS_TOKEN, PULUMI_CONFIG_PASSPHRASE (unless Pulumi Cloud keeps the secrets) and KUBECONFIG (the content
@@ -10,6 +10,7 @@ on:
   pull_request:
   push:
     branches: [main]
+  workflow_dispatch:
   schedule:
     - cron: "17 2 * * *"
 permissions:
@@ -122,7 +123,7 @@ jobs:
     steps: *update
 
   drift:
-    if: github.event_name == 'schedule'
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     needs: stacks
     runs-on: ubuntu-latest
     # A refresh reads Secrets, which the previews of pull requests must not.

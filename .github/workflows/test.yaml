@@ -1,10 +1,11 @@
 # Pull requests and main: `npm test`, and the start of a production layer.
-# Every night: each suite, and the default images on kind.
+# Every night, or by hand: each suite, and the default images on kind.
 name: Test
 on:
   pull_request:
   # pulumi.yaml calls it for each push to main, before it deploys.
   workflow_call:
+  workflow_dispatch:
   schedule:
     - cron: "17 18 * * *"
 permissions:
@@ -28,7 +29,7 @@ jobs:
         with:
           node-version-file: .nvmrc
       - id: suites
-        if: github.event_name == 'schedule'
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: node --print '"words=" + JSON.stringify(require("./tests/suites.ts").suites.map(({ name }) => "e2e " + name))' >> "$GITHUB_OUTPUT"
 
   test:
@@ -82,7 +83,7 @@ jobs:
           include-hidden-files: true
 
   kind:
-    if: github.event_name == 'schedule'
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     timeout-minutes: 60
     strategy:

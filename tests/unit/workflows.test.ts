@@ -2,6 +2,9 @@ import { expect, test } from "@jest/globals";
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
+import { images } from "../../components/settings/images.ts";
+import { kafkaStrimzi } from "../../components/settings/kafka-strimzi.ts";
+import { operators } from "../../components/settings/operators.ts";
 
 interface Step {
   readonly uses?: string;
@@ -70,4 +73,19 @@ test("actions of others are pinned to a commit, because a tag can be moved", () 
   ].flatMap(({ uses }) => (uses === undefined || uses.startsWith("./") ? [] : [uses]));
   expect(used.length).toBeGreaterThan(0);
   expect(used.filter((uses) => !/@[0-9a-f]{40}$/.test(uses))).toEqual([]);
+});
+
+test("Renovate's patterns find every default image and version", () => {
+  const { customManagers } = read("renovate.json") as {
+    customManagers: { managerFilePatterns: string[]; matchStrings: [string] }[];
+  };
+  const found = customManagers.flatMap(({ managerFilePatterns, matchStrings: [pattern] }) =>
+    managerFilePatterns.flatMap((file) => [
+      ...readFileSync(path.join(folder, "..", file), "utf8").matchAll(new RegExp(pattern, "g")),
+    ]),
+  );
+  expect(found.map(({ groups }) => groups?.["currentValue"])).toEqual([
+    ...Object.values(images.parse({})).map((image) => image?.split(":")[1]),
+    ...[...Object.values(operators.parse({})), kafkaStrimzi.parse({})].map(({ version }) => version),
+  ]);
 });

@@ -13,6 +13,7 @@ import { logVolumes } from "../retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
 import { clientUser, KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
 import { explainFailures } from "./conditions.ts";
+import { refuseThreadJumps } from "./config.ts";
 import { customResource, reconciled } from "./custom-resource.ts";
 import { brokers, cluster, pools } from "./endpoints.ts";
 import { kafkaCluster, metrics, rebalanceTemplate } from "./kafka-cluster.ts";
@@ -177,7 +178,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
         ...own,
         protect,
         dependsOn: [...poolObjects, exporters, rebalance],
-        hooks: { onError: [this.#onError] },
+        hooks: { beforeUpdate: [refuseThreadJumps()], onError: [this.#onError] },
         customTimeouts: { create: "20m", update: "60m" },
       },
     );

@@ -56,7 +56,7 @@ describe("the program of `pulumi new`", () => {
     const mistake = '// @ts-expect-error\nawait DataLayer.create("bana", { redis: { masters: "3" } });';
     appendFileSync(path.join(user.folder, "new/index.ts"), mistake);
     const compiler = path.join(checkout, "node_modules/typescript/lib/tsc.js");
-    await user.type(`node ${compiler} --noEmit --strict --skipLibCheck --module nodenext --target es2022 new/index.ts`);
+    await user.type(`node ${compiler} --noEmit --strict --module nodenext --target es2022 new/index.ts`);
   });
 });
 

@@ -39,10 +39,11 @@ fi
 
 # The operator names the slot of a replica after its pod. Debezium gets only what all of these slots have passed. The watchdog
 # advances those of absent replicas, which resets inactive_since.
-for replica in $(ask "select replace(substr(slot_name, 7), '_', '-') from pg_replication_slots
-                       where slot_name = any (string_to_array(current_setting('synchronized_standby_slots'), ','))
-                         and inactive_since < now() - interval '30 seconds' and coalesce(restart_lsn < pg_current_wal_lsn(), true)
-                       order by 1"); do
+absent=$(ask "select replace(substr(slot_name, 7), '_', '-') from pg_replication_slots
+               where slot_name = any (string_to_array(current_setting('synchronized_standby_slots'), ','))
+                 and inactive_since < now() - interval '30 seconds' and coalesce(restart_lsn < pg_current_wal_lsn(), true)
+               order by 1")
+for replica in $absent; do
   if [ "$synchronous" -gt 0 ] && [ "$streaming" -ge "$synchronous" ]; then
     problem "change events wait for replica $replica, because the watchdog does not advance its slot. See why:" \
       "kubectl logs --namespace nx-persistent deployment/nx-postgresql-watchdog --tail=20"
@@ -72,16 +73,19 @@ on_replica() {
   psql --no-psqlrc --quiet --tuples-only --no-align --command="$2" "host=$1 dbname=postgres user=streaming_replica connect_timeout=5
     sslmode=require sslcert=$certificates/streaming_replica.crt sslkey=$certificates/streaming_replica.key"
 }
-if [ "$(ask "select count(*) from pg_replication_slots where slot_name = 'nx_debezium'")" = 1 ]; then
-  for replica in $(ask "select application_name || '/' || host(client_addr) from pg_stat_replication
-                         where usename = 'streaming_replica' and state = 'streaming'"); do
-    copied=$(on_replica "${replica#*/}" "select count(*) from pg_replication_slots where slot_name = 'nx_debezium'
-      and synced and not temporary and wal_status <> 'lost' and not conflicting" 2>&1) || true
-    [ "$copied" = 1 ] || problem "${replica%/*} has no usable copy of Debezium's slot: if it became the primary now, changes would" \
+replicas=$(ask "select application_name || '/' || host(client_addr) from pg_stat_replication
+                 where usename = 'streaming_replica' and state = 'streaming'
+                   and exists (select from pg_replication_slots where slot_name = 'nx_debezium')")
+for replica in $replicas; do
+  if ! copied=$(on_replica "${replica#*/}" "select count(*) from pg_replication_slots where slot_name = 'nx_debezium'
+      and synced and not temporary and wal_status <> 'lost' and not conflicting" 2>&1); then
+    problem "${replica%/*} could not be asked for its copy of Debezium's slot: $(printf '%s' "$copied" | tr '\n' ' ')"
+  elif [ "$copied" != 1 ]; then
+    problem "${replica%/*} has no usable copy of Debezium's slot: if it became the primary now, changes would" \
       "be in no event. It takes a minute or two after a switchover or a new start; if this line stays:" \
       "kubectl logs --namespace nx-persistent ${replica%/*} --container postgres --tail=100"
-  done
-fi
+  fi
+done
 
 archive=$(problems_in archive-problems.sql --dbname=postgres --set=minutes="$minutes")
 [ -z "$archive" ] || problem "$archive. Drain no node and switch no primary over until then: the former primary would not come back"

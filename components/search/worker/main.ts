@@ -22,6 +22,9 @@ const login = (store: string): Login => ({
 /** Lines have keys and messages of the database's users, which must not act on a terminal or begin a line. */
 const print = (line: string) => console.log(printable(line.replace(/[\r\n]/g, " ")));
 
+/** After the output, which a pipe may not have taken yet. */
+const exit = (code: number) => process.stdout.write("", () => process.exit(code));
+
 async function main(word = "", collection = ""): Promise<number | undefined> {
   if (word === "keys") {
     serveKeys(keys, config, secret("typesense/key"));
@@ -47,7 +50,7 @@ async function main(word = "", collection = ""): Promise<number | undefined> {
 // Any moment is good: the next worker continues from the stored state.
 process.once("SIGTERM", () => process.exit(0));
 main(...process.argv.slice(2)).then(
-  (code) => code !== undefined && process.exit(code),
+  (code) => code !== undefined && exit(code),
   (error: unknown) => {
     // Of a database that is new, or whose volumes were lost.
     const isUnprepared = /^(28|3F|42)/.test((error as { code?: string }).code ?? "");
@@ -55,6 +58,6 @@ main(...process.argv.slice(2)).then(
       ". Repair it: kubectl delete job --namespace nx-persistent nx-postgresql-search-init && pulumi up --refresh";
     print(`${"failing".padEnd(10)} ${explain(error)}${isUnprepared ? repair : ""}`);
     tellTrace(error, print);
-    process.exit(1);
+    exit(1);
   },
 );

@@ -208,6 +208,7 @@ export class DataLayer extends pulumi.ComponentResource {
       reconciled.includes("postgresql") &&
       new PostgresqlReconcile(
         {
+          api,
           settings: settings.postgresql,
           clients: clientsOf(settings.clients, "postgresql"),
           postgresql: this.postgresql,

@@ -27,3 +27,6 @@ select format('the volume (%s) can fill before a slot reaches its limit: databas
          where slot_type = 'logical' and name ^@ 'xid-'),
        (select greatest(sum(size), pg_size_bytes(current_setting('max_slot_wal_keep_size'))) as wal from pg_ls_waldir())
  where databases + spilled + wal > volume;
+
+select 'select data_layer.client_problems()' where to_regproc('data_layer.applied_clients') is not null
+\gexec

@@ -1,26 +1,10 @@
--- A role for each of the setting `clients`, with exactly its declared rights on schemas, tables and sequences.
-
--- The comment tells these roles from those that people have made, which are never changed.
-set data_layer.mark = 'client of the BANA data layer';
-
-create temporary view client_roles as
-select oid, rolname, current_setting('data_layer.declared')::jsonb -> 'clients' ? rolname as is_declared
-  from pg_roles where shobj_description(oid, 'pg_authid') = current_setting('data_layer.mark');
-
--- Only the application's schemas can be granted: namespace is null for any other.
-create temporary view declared_rights as
-select client.key as client, schema, access.key = 'write' as writes, owned.oid as namespace, owned.nspowner as application
-  from jsonb_each(current_setting('data_layer.declared')::jsonb -> 'clients') as client
- cross join jsonb_each(client.value) as access
- cross join jsonb_array_elements_text(access.value) as schema
-  left join pg_namespace as owned
-    on owned.nspname = schema and owned.nspowner = (select datdba from pg_database where datname = current_database());
+-- Removes former clients, and applies what has changed in the rights of the others.
 
 -- A removed client loses its login, then its sessions, which the poolers keep open. What it owns, such as large objects, stays.
 select format('alter role %I nologin', rolname) from pg_temp.client_roles where not is_declared
 \gexec
 select pg_terminate_backend(pid, 10000) from pg_stat_activity
- where usesysid in (select oid from pg_temp.client_roles where not is_declared);
+ where usesysid in (select oid from pg_temp.client_roles where not is_declared or datname <> current_database());
 do $$
 declare
   client name;
@@ -38,64 +22,57 @@ begin
   end loop;
 end $$;
 
--- One transaction: a client never lacks a right that it keeps.
+-- One transaction: the rights never differ from their record. That is a function, because a table would stop the application's pg_dump.
+begin;
 do $$
 declare
-  client text;
-  verifier text;
-  statement text;
-  open_schema name;
+  declared constant jsonb := (
+    select coalesce(jsonb_object_agg(key, value), '{}')
+      from jsonb_each(current_setting('data_layer.declared')::jsonb -> 'clients') join pg_temp.client_roles on rolname = key
+  );
+  applied jsonb;
+  client record;
+  granted record;
 begin
-  for client, verifier in select * from jsonb_each_text(current_setting('data_layer.verifiers')::jsonb) loop
-    if not exists (select from pg_roles where rolname = client) then
-      execute format('create role %I; comment on role %1$I is %L', client, current_setting('data_layer.mark'));
-    elsif not exists (select from pg_temp.client_roles where rolname = client) then
-      raise 'clients.%: somebody has made a role of this name. Rename or drop it, or give the client another name', client;
+  for client in select * from pg_temp.client_roles where is_declared loop
+    applied := '{}';
+    if to_regproc('data_layer.applied_clients') is null then
+      -- Release 0.4 kept no record, but gave the superuser and other roles default privileges on sequences in each declared schema.
+      for granted in
+        select defaclrole::regrole as maker, nspname, case when bool_or(privilege_type = 'USAGE') then 'write' else 'read' end as access
+          from pg_default_acl join pg_namespace as schema on schema.oid = defaclnamespace, aclexplode(defaclacl)
+         where defaclobjtype = 'S' and grantee = client.oid and defaclrole <> nspowner
+         group by 1, 2
+      loop
+        applied := applied || jsonb_build_object(granted.nspname, granted.access);
+        execute format('alter default privileges for role %s in schema %I revoke all on sequences from %I', granted.maker, granted.nspname, client.rolname);
+      end loop;
+    -- A role without any right is new, whatever the record says of its name.
+    elsif exists (select from pg_shdepend where refobjid = client.oid and deptype = 'a') then
+      applied := data_layer.applied_clients() -> client.rolname;
     end if;
-    execute format('alter role %I login valid until ''infinity'' password %L', client, verifier);
-    execute format('grant connect on database %I to %I', current_database(), client);
-
-    -- ownership.sql gives new objects there to the application: a client's function would run with the application's rights.
-    select nspname into open_schema from pg_namespace
-     where nspowner = (select datdba from pg_database where datname = current_database())
-       and has_schema_privilege('public', oid, 'create');
-    if found then
-      raise 'clients.%: every role may create objects in schema "%". Run REVOKE CREATE ON SCHEMA % FROM PUBLIC, and update again',
-        client, open_schema, quote_ident(open_schema);
-    end if;
+    execute format('grant connect on database %I to %I', current_database(), client.rolname);
+    perform data_layer.change_schema(client.rolname, applied ->> nspname, declared -> client.rolname ->> nspname, oid)
+       from data_layer.client_schemas;
   end loop;
-
-  for statement in
-    select distinct case granted.classid
-             when 'pg_class'::regclass then format('revoke all on %s from %I cascade', granted.objid::regclass, role.rolname)
-             when 'pg_namespace'::regclass then format('revoke all on schema %s from %I cascade', granted.objid::regnamespace, role.rolname)
-             else format(
-               'alter default privileges for role %s%s revoke all on %s from %I', later.defaclrole::regrole,
-               ' in schema ' || nullif(later.defaclnamespace, 0)::regnamespace,
-               case later.defaclobjtype when 'r' then 'tables' else 'sequences' end, role.rolname)
-           end
-      from pg_temp.client_roles as role
-      join pg_shdepend as granted on granted.refobjid = role.oid and granted.deptype = 'a'
-       and granted.dbid = (select oid from pg_database where datname = current_database())
-      left join pg_default_acl as later on granted.classid = 'pg_default_acl'::regclass and later.oid = granted.objid
-     where granted.classid in ('pg_class'::regclass, 'pg_namespace'::regclass) or later.defaclobjtype in ('r', 'S')
-  loop
-    execute statement;
-  end loop;
-
-  for statement in
-    select format('grant usage on schema %I to %I; grant %s on all %s in schema %1$I to %2$I;', schema, rights.client, list, kind)
-           || string_agg(format('alter default privileges for role %I in schema %I grant %s on %s to %I', maker.rolname, schema, list, kind, rights.client), ';')
-      from pg_temp.declared_rights as rights
-      join (
-        values (false, 'tables', 'select'), (true, 'tables', 'select, insert, update, delete'),
-               (false, 'sequences', 'select'), (true, 'sequences', 'select, usage')
-      ) as privileges (writes, kind, list) using (writes)
-      -- ownership.sql repeats the application's default privileges for the tables of others, but not for their columns' sequences.
-      join pg_roles as maker
-        on maker.oid = application or kind = 'sequences' and has_schema_privilege(maker.oid, namespace, 'create')
-     group by schema, rights.client, list, kind
-  loop
-    execute statement;
-  end loop;
+  execute format(
+    'create or replace function data_layer.applied_clients() returns jsonb stable set search_path = pg_catalog, pg_temp return %L::jsonb', declared
+  );
 end $$;
+revoke all on all functions in schema data_layer from public;
+
+drop event trigger if exists note_schemas;
+drop event trigger if exists follow_migration;
+select data_layer.applied_clients() <> '{}' as has_clients \gset
+\if :has_clients
+  \set changes '''ALTER SCHEMA'', ''ALTER TABLE'', ''ALTER VIEW'', ''ALTER MATERIALIZED VIEW'', ''ALTER FOREIGN TABLE'', ''ALTER SEQUENCE'', ''ALTER EXTENSION'', ''CREATE VIEW'''
+  create event trigger note_schemas on ddl_command_start when tag in (:changes) execute function data_layer.note_schemas();
+  -- Triggers fire in the order of their names: this one before hand_over_new_objects, which changes the owner.
+  create event trigger follow_migration on ddl_command_end
+    when tag in (:changes, 'CREATE SCHEMA', 'CREATE TABLE', 'CREATE TABLE AS', 'SELECT INTO', 'CREATE MATERIALIZED VIEW',
+                 'CREATE FOREIGN TABLE', 'IMPORT FOREIGN SCHEMA', 'CREATE SEQUENCE')
+    execute function data_layer.follow_migration();
+  alter event trigger note_schemas enable always;
+  alter event trigger follow_migration enable always;
+\endif
+commit;

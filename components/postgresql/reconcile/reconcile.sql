@@ -1,37 +1,30 @@
--- Brings the application's database to what DECLARED says; idempotent. The file VERIFIERS has the clients' passwords.
-\set ON_ERROR_STOP on
--- The update shows the last line of a failure.
-\set VERBOSITY terse
+-- Brings the application's database to what DECLARED says; idempotent. The update repeats its warnings.
+\ir logins.sql
+
 \getenv declared DECLARED
-\set verifiers `cat "$VERIFIERS"`
-\o /dev/null
-
--- The SQL contains the verifiers: it must not be logged, nor recorded by pg_stat_statements.
-set log_statement = 'none';
-set log_min_duration_statement = -1;
-set log_min_duration_sample = -1;
-set log_transaction_sample_rate = 0;
-set log_min_error_statement = 'panic';
-set pg_stat_statements.track = 'none';
-set pgaudit.log = 'none';
-set client_min_messages = warning;
-
--- psql puts no variables into a DO block.
 set data_layer.declared = :'declared';
-set data_layer.verifiers = :'verifiers';
 
 \ir timeouts.sql
+\ir rights.sql
 \ir clients.sql
 \ir extensions.sql
 
--- Last, so that a wrong name holds up no revocation.
+-- Last, so that one client's trouble holds up nothing for the others.
 do $$
 declare
-  missing record;
+  problem text;
 begin
-  select client, schema into missing from pg_temp.declared_rights where namespace is null;
-  if found then
-    raise 'clients.%.postgresql: the application owns no schema "%". Correct the name, or create the schema first, and update again',
-      missing.client, missing.schema;
+  for problem in select * from data_layer.client_problems() except table data_layer.open_schemas loop
+    raise warning '%', problem;
+  end loop;
+  select string_agg(reason, '; ') into problem from (
+    select format('clients.%s: a role of this name exists already. Rename or drop it, or give the client another name', rolname)
+      from pg_roles
+     where current_setting('data_layer.verifiers')::jsonb ? rolname and oid not in (select oid from pg_temp.client_roles)
+    union all
+    select * from data_layer.open_schemas where current_setting('data_layer.verifiers') <> '{}'
+  ) as refused (reason);
+  if problem is not null then
+    raise '%, and update again', problem;
   end if;
 end $$;

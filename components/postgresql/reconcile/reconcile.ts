@@ -1,11 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClientOf } from "../../settings/clients.ts";
 import type { NodePool, PostgresqlSettings } from "../../settings/index.ts";
+import type { ClusterApi } from "../../cluster/api.ts";
 import { psql } from "../../contract/psql.ts";
 import { reconcilers } from "../../contract/reconcilers.ts";
 import type { PostgresqlStore } from "../../contract/stores.ts";
 import { checksum, readFiles } from "../../kubernetes/config-files.ts";
 import { initJob } from "../../kubernetes/init-job.ts";
+import { repeatWarnings } from "../../kubernetes/job-warnings.ts";
 import { configMap, opaqueSecret } from "../../kubernetes/objects.ts";
 import { configFiles, literal, secretFiles, type JobPodArgs } from "../../kubernetes/pod.ts";
 import { checksumsOf, ClientLogin } from "../../passwords/client-login.ts";
@@ -16,6 +18,7 @@ import { scramVerifier } from "./verifier.ts";
 const { name, namespace } = reconcilers.postgresql;
 
 export interface PostgresqlReconcileArgs {
+  readonly api: ClusterApi;
   readonly settings: PostgresqlSettings;
   readonly clients: readonly ClientOf<"postgresql">[];
   readonly postgresql: Pick<PostgresqlStore, "primary" | "database" | "superuser" | "captureRevision">;
@@ -26,10 +29,15 @@ export interface PostgresqlReconcileArgs {
   readonly pool: NodePool;
 }
 
+const accessBySchema = (rights: ClientOf<"postgresql">["rights"]) =>
+  Object.fromEntries(
+    (["read", "write"] as const).flatMap((access) => (rights[access] ?? []).map((schema) => [schema, access])),
+  );
+
 /** What the SQL reads, without the passwords. */
 export const declaration = (args: Pick<PostgresqlReconcileArgs, "settings" | "clients" | "ownRoles">): string =>
   JSON.stringify({
-    clients: Object.fromEntries(args.clients.map((client) => [client.name, client.rights])),
+    clients: Object.fromEntries(args.clients.map((client) => [client.name, accessBySchema(client.rights)])),
     extensions: args.settings.extensions,
     timeouts: declaredTimeouts(args.settings),
     ownRoles: args.ownRoles,
@@ -77,7 +85,14 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
     const byRole = this.logins.map(({ username, password }) => [username, password.apply(scramVerifier)] as const);
     const verifiers = pulumi.jsonStringify(Object.fromEntries(byRole));
     const secret = opaqueSecret(name, { namespace }, { verifiers }, own);
-    const files = readFiles(import.meta.dirname, ["reconcile.sql", "clients.sql", "extensions.sql", "timeouts.sql"]);
+    const files = readFiles(import.meta.dirname, [
+      "reconcile.sql",
+      "logins.sql",
+      "rights.sql",
+      "clients.sql",
+      "extensions.sql",
+      "timeouts.sql",
+    ]);
     const scripts = configMap(name, { namespace }, files, own);
     const pod = reconcilePod(args, {
       files: checksum(files),
@@ -85,7 +100,11 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
       "primary-server": args.postgresql.captureRevision,
       ...checksumsOf(this.logins),
     });
-    initJob(name, { namespace, pod }, { ...own, dependsOn: [scripts, secret, ...this.logins] });
+    initJob(
+      name,
+      { namespace, pod },
+      { ...own, hooks: repeatWarnings(name, args.api), dependsOn: [scripts, secret, ...this.logins] },
+    );
     this.registerOutputs();
   }
 }

@@ -60,6 +60,11 @@ ConfigMap nx-search/nx-debezium:
       producer.max.block.ms=60000
       producer.delivery.timeout.ms=60000
       producer.compression.type=gzip
+      # In a backfill, requests cost the brokers more than events do: by default, each has only a few dozen events.
+      producer.batch.size=131072
+      producer.linger.ms=100
+      # Makes events 8% larger than the default level. It also bounds what a batch of repetitive text expands to in a consumer.
+      producer.compression.gzip.level=1
       # The largest event, before compression. The brokers' message.max.bytes is at least 1 MiB more.
       producer.max.request.size=33554432
       producer.buffer.memory=34603008
@@ -134,6 +139,11 @@ ConfigMap nx-search/nx-debezium:
       producer.max.block.ms=60000
       producer.delivery.timeout.ms=60000
       producer.compression.type=gzip
+      # In a backfill, requests cost the brokers more than events do: by default, each has only a few dozen events.
+      producer.batch.size=131072
+      producer.linger.ms=100
+      # Makes events 8% larger than the default level. It also bounds what a batch of repetitive text expands to in a consumer.
+      producer.compression.gzip.level=1
       # The largest event, before compression. The brokers' message.max.bytes is at least 1 MiB more.
       producer.max.request.size=33554432
       producer.buffer.memory=34603008
@@ -221,8 +231,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: e8057f5f3f1fbcf2ae7668d2b4741bffe059fadad289f837c9c32965c42275e9
-    other: f36835017b19f1659f6d4df0ce7827a969bacf9ba64025b346464184c1160d03
+    production: e3075d5f813c030bb0de042bfa681402fce93629d29366116782baa23899b025
+    other: 795d55a25091477425377a9e43dae02388002d4149433971a2f914780248934b
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m

@@ -1,9 +1,11 @@
 ConfigMap nx-persistent/nx-postgresql-reconcile (not in production):
   apiVersion: v1
   data:
-    clients.sql: components/postgresql/reconcile/clients.sql 6469b7b21455
+    clients.sql: components/postgresql/reconcile/clients.sql 11f79ecc8ff2
     extensions.sql: components/postgresql/reconcile/extensions.sql 21ebd063496c
-    reconcile.sql: components/postgresql/reconcile/reconcile.sql 5e50e76d67ab
+    logins.sql: components/postgresql/reconcile/logins.sql 6c1d0a945661
+    reconcile.sql: components/postgresql/reconcile/reconcile.sql 0b098b31ba26
+    rights.sql: components/postgresql/reconcile/rights.sql 06e628cce8d3
     timeouts.sql: components/postgresql/reconcile/timeouts.sql 01e5283977e0
   kind: ConfigMap
   metadata:
@@ -29,7 +31,7 @@ Job nx-persistent/nx-postgresql-reconcile (not in production):
       metadata:
         annotations:
           checksum/client-reports: 9b95e697494834fcb3c35c1c5a0f912a8bdd2b0971aeb5c7d62b94c0f5ceaffa
-          checksum/files: cc6e9d6adc4c85b9a6a543d3ac0bc3411103515086bf871e5505a2436f49a319
+          checksum/files: f263feafadd5593bf808c12d7a7db7b7a070a21c7ab04b68da3baceeaac0f62e
           checksum/primary-server: nx-postgresql
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -64,7 +66,7 @@ Job nx-persistent/nx-postgresql-reconcile (not in production):
               - name: PGCONNECT_TIMEOUT
                 value: "30"
               - name: DECLARED
-                value: '{"clients":{"reports":{"read":["sale"]}},"extensions":["vector"],"timeouts":{"lock_timeout":"5s"},"ownRoles":["cdc_user"]}'
+                value: '{"clients":{"reports":{"sale":"read"}},"extensions":["vector"],"timeouts":{"lock_timeout":"5s"},"ownRoles":["cdc_user"]}'
               - name: VERIFIERS
                 value: /credentials/verifiers
             image: postgres:17-alpine

@@ -15,7 +15,7 @@ ConfigMap nx-internal/nx-dashboard-kafka (not in staging):
 ConfigMap nx-internal/nx-dashboard-overview (not in staging):
   apiVersion: v1
   data:
-    overview.json: components/monitoring/dashboards/overview.json 3d1765f0addf
+    overview.json: components/monitoring/dashboards/overview.json 9da04621aecf
   kind: ConfigMap
   metadata:
     annotations:
@@ -29,7 +29,7 @@ ConfigMap nx-internal/nx-dashboard-overview (not in staging):
 ConfigMap nx-internal/nx-dashboard-postgresql (not in staging):
   apiVersion: v1
   data:
-    postgresql.json: components/monitoring/dashboards/postgresql.json 692b88a9b74c
+    postgresql.json: components/monitoring/dashboards/postgresql.json dee0763ea663
   kind: ConfigMap
   metadata:
     annotations:
@@ -57,7 +57,7 @@ ConfigMap nx-internal/nx-dashboard-redis (not in staging):
 ConfigMap nx-internal/nx-dashboard-typesense (not in staging):
   apiVersion: v1
   data:
-    typesense.json: components/monitoring/dashboards/typesense.json cb57fd469754
+    typesense.json: components/monitoring/dashboards/typesense.json 4c9ebcf678d5
   kind: ConfigMap
   metadata:
     annotations:

@@ -98,6 +98,7 @@ Cluster nx-persistent/nx-postgresql (not in staging):
         tcp_keepalives_interval: "30"
         tcp_user_timeout: 5min
         timezone: Asia/Ho_Chi_Minh
+        wal_compression: lz4
         wal_keep_size: 512MB
         wal_level: logical
         work_mem: 8MB
@@ -179,8 +180,8 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.bootstrap.sql:
     staging: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
   data.check.sh:
-    staging: components/postgresql/statefulset/check.sh 6040dbee83a0
-    other: components/postgresql/cloudnative-pg/check.sh 1f0144abdaca
+    staging: components/postgresql/statefulset/check.sh 509677d0c31b
+    other: components/postgresql/cloudnative-pg/check.sh a1e26072d9e2
   data.common.sh:
     staging: components/postgresql/statefulset/common.sh c715b7c83537
   data.init-primary.sh:

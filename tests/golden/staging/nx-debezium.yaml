@@ -82,6 +82,11 @@ ConfigMap nx-search/nx-debezium:
       producer.max.block.ms=60000
       producer.delivery.timeout.ms=60000
       producer.compression.type=gzip
+      # In a backfill, requests cost the brokers more than events do: by default, each has only a few dozen events.
+      producer.batch.size=131072
+      producer.linger.ms=100
+      # Makes events 8% larger than the default level. It also bounds what a batch of repetitive text expands to in a consumer.
+      producer.compression.gzip.level=1
       # The largest event, before compression. The brokers' message.max.bytes is at least 1 MiB more.
       producer.max.request.size=33554432
       producer.buffer.memory=34603008
@@ -175,7 +180,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: f36835017b19f1659f6d4df0ce7827a969bacf9ba64025b346464184c1160d03
+          checksum/files: 795d55a25091477425377a9e43dae02388002d4149433971a2f914780248934b
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -82,13 +82,14 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     alive-replica.sh: components/postgresql/statefulset/alive-replica.sh 27939a5d74f1
     alive.sh: components/postgresql/statefulset/alive.sh 26272bf74fb3
     bootstrap.sql: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
-    check.sh: components/postgresql/statefulset/check.sh 6040dbee83a0
+    check.sh: components/postgresql/statefulset/check.sh 509677d0c31b
     common.sh: components/postgresql/statefulset/common.sh c715b7c83537
     init-primary.sh: components/postgresql/statefulset/init-primary.sh 6c2dd60624f4
     init-replica.sh: components/postgresql/statefulset/init-replica.sh fbf8f7026ba2
     ownership.sql: components/postgresql/ownership.sql 8e4306bdda7d
     pg_hba.conf: components/postgresql/statefulset/pg_hba.conf b62233d4fa9e
     prepare-replica.sh: components/postgresql/statefulset/prepare-replica.sh 58eaa8a1256e
+    primary-problems.sql: components/postgresql/primary-problems.sql 6d565f330163
     promote.sh: components/postgresql/statefulset/promote.sh 2176d7f5c9b5
     standby.sh: components/postgresql/statefulset/standby.sh 5b993e13af3e
     start-primary.sh: components/postgresql/statefulset/start-primary.sh 3114799fa148
@@ -620,6 +621,8 @@ StatefulSet nx-persistent/nx-postgresql-primary:
               - -c
               - wal_keep_size=512MB
               - -c
+              - wal_compression=lz4
+              - -c
               - tcp_keepalives_idle=60
               - -c
               - tcp_keepalives_interval=30
@@ -743,6 +746,8 @@ StatefulSet nx-persistent/nx-postgresql-primary:
               - max_slot_wal_keep_size=8GB
               - -c
               - wal_keep_size=512MB
+              - -c
+              - wal_compression=lz4
               - -c
               - tcp_keepalives_idle=60
               - -c
@@ -954,6 +959,8 @@ StatefulSet nx-persistent/nx-postgresql-replica:
               - -c
               - wal_keep_size=512MB
               - -c
+              - wal_compression=lz4
+              - -c
               - tcp_keepalives_idle=60
               - -c
               - tcp_keepalives_interval=30
@@ -1094,6 +1101,8 @@ StatefulSet nx-persistent/nx-postgresql-replica:
               - max_slot_wal_keep_size=8GB
               - -c
               - wal_keep_size=512MB
+              - -c
+              - wal_compression=lz4
               - -c
               - tcp_keepalives_idle=60
               - -c

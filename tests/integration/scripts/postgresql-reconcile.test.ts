@@ -1,60 +1,9 @@
-import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { beforeAll, describe, expect, test } from "@jest/globals";
+import { readFileSync } from "node:fs";
 import path from "node:path";
-import { psql } from "../../../components/contract/psql.ts";
-import { declaration } from "../../../components/postgresql/reconcile/reconcile.ts";
-import { scramVerifier } from "../../../components/postgresql/reconcile/verifier.ts";
-import { clientsOf } from "../../../components/settings/clients.ts";
-import { settingsSchema } from "../../../components/settings/schema.ts";
-import { Pair, scripts, type CommandResult } from "./server.ts";
+import { application, reconciledPrimary, reports } from "./reconciled.ts";
 
-const folder = path.join(scripts, "reconcile");
-cpSync(path.resolve(import.meta.dirname, "../../../components/postgresql/reconcile"), folder, { recursive: true });
-const database = "nx_seller_core";
-const application = "nx_seller_operator";
-const pair = new Pair(25492);
-const { primary } = pair;
-
-/** Runs the Job with these settings. Each client's password is `NAME-VERSION`. */
-function reconcile(given: { readonly clients?: object; readonly postgresql?: object }): CommandResult {
-  const settings = settingsSchema.parse({ cluster: { context: "any" }, ...given });
-  const clients = clientsOf(settings.clients, "postgresql");
-  const verifiers = clients.map(({ name, passwordVersion }) => [name, scramVerifier(`${name}-${passwordVersion}`)]);
-  writeFileSync(path.join(folder, "verifiers"), JSON.stringify(Object.fromEntries(verifiers)));
-  const variables = [
-    `DECLARED=${declaration({ settings: settings.postgresql, clients, ownRoles: ["cdc_user"] })}`,
-    ...[`VERIFIERS=${folder}/verifiers`, "PGHOST=/var/run/postgresql", "PGUSER=postgres", `PGDATABASE=${database}`],
-  ];
-  return primary.run("env", ...variables, ...psql, `--file=${folder}/reconcile.sql`);
-}
-
-const apply = (given: Parameters<typeof reconcile>[0]) => expect(reconcile(given)).toEqual({ code: 0, output: "" });
-const reports = (postgresql: object, more = {}) => ({ clients: { reports: { postgresql, ...more } } });
-
-function as(user: string, statement: string, password = user === application ? `${user}-first` : `${user}-1`): string {
-  const address = `host=127.0.0.1 dbname=${database} user=${user} password=${password}`;
-  return primary.run("psql", "-XAtq", "-c", statement, address).output.trim();
-}
-
-beforeAll(async () => {
-  const options = Object.entries({
-    listen_addresses: "127.0.0.1",
-    hba_file: path.join(scripts, "pg_hba.conf"),
-    shared_preload_libraries: "pg_stat_statements",
-    log_statement: "all",
-    // A pipe that this process does not empty while it runs a command would stop the server.
-    logging_collector: "on",
-    log_filename: "server.log",
-  }).flatMap(([name, value]) => ["-c", `${name}=${value}`]);
-  expect(primary.script("init-primary.sh", ...options)).toMatchObject({ code: 0 });
-  primary.start("start-primary.sh", ...options);
-  await primary.until(() => primary.sql("select 1") === "1");
-  as(application, "create table sale.orders as select 1 as id; create table payment.cards (id int)");
-});
-afterAll(async () => {
-  await primary.stop();
-  await pair.remove();
-});
+const { primary, reconcile, apply, as } = reconciledPrimary(25492);
 
 describe("a client", () => {
   beforeAll(() => apply(reports({ read: ["sale"], write: ["finance"] })));
@@ -103,8 +52,8 @@ describe("a client", () => {
     "cannot have the schema %s, and is narrowed all the same",
     (schema) => {
       const { code, output } = reconcile(reports({ read: [schema] }));
-      expect(output).toContain(`clients.reports.postgresql: the application owns no schema "${schema}"`);
-      expect(code).toBe(3);
+      expect(output).toContain(`WARNING:  clients.reports.postgresql: the application has no schema "${schema}"`);
+      expect(code).toBe(0);
       expect(as("reports", "table finance.totals")).toContain("permission denied");
       expect(as("reports", "table pg_authid")).toContain("permission denied");
     },
@@ -118,10 +67,11 @@ describe("a client", () => {
 
   test("does not take the role of a person, and its removal leaves that role and its own data", () => {
     primary.sql("create role analyst login password 'own'");
-    const taken = reconcile({
-      clients: { ...reports({ read: ["sale"] }).clients, analyst: { postgresql: { read: ["sale"] } } },
-    });
-    expect(taken.output).toContain("clients.analyst: somebody has made a role of this name");
+    const postgresql = { read: ["sale"] };
+    const taken = reconcile({ clients: { analyst: { postgresql }, mail: { postgresql }, reports: { postgresql } } });
+    expect(taken).toEqual({ code: 3, output: expect.stringContaining("clients.analyst: a role of this name exists") });
+    expect(as("analyst", "table sale.orders", "own")).toContain("permission denied");
+    expect(as("mail", "table sale.orders")).toBe("1");
     const object = as("reports", "select lo_from_bytea(0, 'kept')");
     apply({});
     expect(primary.sql("select count(*) from pg_roles where rolname = 'reports'")).toBe("0");

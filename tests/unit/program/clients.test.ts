@@ -1,10 +1,11 @@
 import { describe, expect, test } from "@jest/globals";
 import { findReconcilers, storesToReconcile } from "../../../components/clients.ts";
 import { commonLabels } from "../../../components/contract/names.ts";
+import { readWarnings } from "../../../components/kubernetes/job-warnings.ts";
 import { flows } from "../../../components/network/flows.ts";
 import { foreignDnsPolicies, policiesFor } from "../../../components/network/policies.ts";
 import { findPasswords, usedPassword } from "../../../components/ownership/passwords.ts";
-import { clusterWith } from "./cluster.ts";
+import { clusterAnswering, clusterWith } from "./cluster.ts";
 import { findings, matching, named, problemsWith, settingsWith } from "./preflight.ts";
 
 const podLabels = { app: "reports" };
@@ -116,4 +117,22 @@ test("a takeover gives no other login the shared password", async () => {
     undefined,
     undefined,
   ]);
+});
+
+test("an update repeats the warnings of a Job's newest pod, or says that it cannot", async () => {
+  const pod = (name: string) => ({
+    metadata: { name, creationTimestamp: name },
+    spec: { containers: [{ name: "c" }] },
+  });
+  const answers: Record<string, string> = {
+    "/api/v1": JSON.stringify({ resources: [{ name: "pods", kind: "Pod", namespaced: true }] }),
+    "/api/v1/namespaces/n/pods": JSON.stringify({ items: [pod("2026"), pod("2025")] }),
+    "/api/v1/namespaces/n/pods/2026/log": "waiting\npsql:/scripts/reconcile.sql:30: WARNING:  no schema\n",
+  };
+  const cluster = clusterAnswering((path) =>
+    Promise.resolve({ status: 200, body: answers[path.split("?")[0] ?? ""] ?? "" }),
+  );
+  const job = named("batch/v1", "Job", "n/job");
+  expect(await readWarnings(cluster, job)).toEqual(["no schema"]);
+  expect(await readWarnings(clusterWith([]), job)).toEqual(matching(/Job n\/job .* cannot be read/));
 });

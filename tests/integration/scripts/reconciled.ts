@@ -1,0 +1,70 @@
+/** A primary on this machine, and the Jobs that bring it to what the settings declare. */
+import { afterAll, beforeAll, expect } from "@jest/globals";
+import { cpSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { psql } from "../../../components/contract/psql.ts";
+import { declaration } from "../../../components/postgresql/reconcile/reconcile.ts";
+import { scramVerifier } from "../../../components/postgresql/reconcile/verifier.ts";
+import { clientsOf } from "../../../components/settings/clients.ts";
+import { settingsSchema } from "../../../components/settings/schema.ts";
+import { Pair, scripts, type CommandResult } from "./server.ts";
+
+const folder = path.join(scripts, "reconcile");
+cpSync(path.resolve(import.meta.dirname, "../../../components/postgresql/reconcile"), folder, { recursive: true });
+export const database = "nx_seller_core";
+export const application = "nx_seller_operator";
+
+export const reports = (postgresql: object, more = {}) => ({ clients: { reports: { postgresql, ...more } } });
+
+/** Runs for all tests of the calling file. */
+export function reconciledPrimary(port: number) {
+  const pair = new Pair(port);
+  const { primary } = pair;
+  primary.environment["APP_DATABASE"] = database;
+
+  /** Runs the Job with these settings. Each client's password is `NAME-VERSION`. */
+  function reconcile(given: { readonly clients?: object; readonly postgresql?: object }): CommandResult {
+    const settings = settingsSchema.parse({ cluster: { context: "any" }, ...given });
+    const clients = clientsOf(settings.clients, "postgresql");
+    const verifiers = clients.map(({ name, passwordVersion }) => [name, scramVerifier(`${name}-${passwordVersion}`)]);
+    writeFileSync(path.join(folder, "verifiers"), JSON.stringify(Object.fromEntries(verifiers)));
+    const variables = [
+      `DECLARED=${declaration({ settings: settings.postgresql, clients, ownRoles: ["cdc_user"] })}`,
+      ...[`VERIFIERS=${folder}/verifiers`, "PGHOST=/var/run/postgresql", "PGUSER=postgres", `PGDATABASE=${database}`],
+    ];
+    return primary.run("env", ...variables, ...psql, `--file=${folder}/reconcile.sql`);
+  }
+
+  const apply = (given: Parameters<typeof reconcile>[0]) => expect(reconcile(given)).toEqual({ code: 0, output: "" });
+
+  function as(
+    user: string,
+    statement: string,
+    password = user === application ? `${user}-first` : `${user}-1`,
+  ): string {
+    const address = `host=127.0.0.1 dbname=${database} user=${user} password=${password}`;
+    return primary.run("psql", "-XAtq", "-c", statement, address).output.trim();
+  }
+
+  beforeAll(async () => {
+    const options = Object.entries({
+      listen_addresses: "127.0.0.1",
+      hba_file: path.join(scripts, "pg_hba.conf"),
+      shared_preload_libraries: "pg_stat_statements",
+      log_statement: "all",
+      // A pipe that this process does not empty while it runs a command would stop the server.
+      logging_collector: "on",
+      log_filename: "server.log",
+    }).flatMap(([name, value]) => ["-c", `${name}=${value}`]);
+    expect(primary.script("init-primary.sh", ...options)).toMatchObject({ code: 0 });
+    primary.start("start-primary.sh", ...options);
+    await primary.until(() => primary.sql("select 1") === "1");
+    as(application, "create table sale.orders as select 1 as id; create table payment.cards (id int)");
+  });
+  afterAll(async () => {
+    await primary.stop();
+    await pair.remove();
+  });
+
+  return { primary, reconcile, apply, as };
+}

@@ -7,17 +7,57 @@ import { error, warning, type Finding } from "../cluster/finding.ts";
 import { isOfDataLayer, isOwnNamespace } from "../contract/names.ts";
 import { selects } from "../ownership/hand-made/comparison/selector.ts";
 
-/** Whether the clients' namespaces are as the settings say. */
-export async function checkClients(cluster: ClusterApi, { clients, kafka }: Settings): Promise<readonly Finding[]> {
-  const foreign = Object.entries(clients).filter(([, { namespace }]) => !isOwnNamespace(namespace));
+/** Whether the clients' namespaces are as the settings say, and what a client would get beside its declared rights. */
+export async function checkClients(cluster: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
+  const foreign = Object.entries(settings.clients).filter(([, { namespace }]) => !isOwnNamespace(namespace));
   const findings = (await Promise.all(foreign.map(([name, client]) => checkNamespace(cluster, name, client)))).flat();
-  const ofKafka = clientsOf(clients, "kafka").map(({ name }) => `clients.${name}.kafka`);
-  if (kafka.implementation === "strimzi" || ofKafka.length === 0) return findings;
-  const text =
-    `${ofKafka.join(", ")}: Kafka on StatefulSets enforces no rights. Each login can read and write all topics, ` +
-    "including every change event, and change other users. Only kafka.implementation strimzi enforces the prefixes";
-  return [...findings, warning(text)];
+  const warnings = [unenforcedRights, overlappingPrefixes, namesOfSchemas].flatMap((check) => check(settings));
+  return [...findings, ...warnings.map(warning)];
 }
+
+function unenforcedRights({ clients, kafka }: Settings): string[] {
+  const ofKafka = clientsOf(clients, "kafka").map(({ name }) => `clients.${name}.kafka`);
+  if (kafka.implementation === "strimzi" || ofKafka.length === 0) return [];
+  return [
+    `${ofKafka.join(", ")}: Kafka on StatefulSets enforces no rights. Each login can read and write all topics, ` +
+      "including every change event, and change other users. Only kafka.implementation strimzi enforces the prefixes",
+  ];
+}
+
+/** Reading another client's topics is what Kafka is for, so only writers count there. */
+function overlappingPrefixes({ clients }: Settings): string[] {
+  const overlaps = (setting: string, things: string, prefixesOf: (client: ClientSettings) => string[] | undefined) => {
+    const all = Object.entries(clients).flatMap(([name, client]) =>
+      (prefixesOf(client) ?? []).map((prefix) => ({ name, prefix })),
+    );
+    return all.flatMap(({ name, prefix }) =>
+      all
+        .filter((other) =>
+          other.prefix === prefix ? other.name > name : other.name !== name && other.prefix.startsWith(prefix),
+        )
+        .map(
+          (other) =>
+            `clients.${name}.${setting}: "${prefix}" overlaps "${other.prefix}" of clients.${other.name}, so both can write ` +
+            `these ${things}. Unless they should, give each a prefix that the other's does not start with`,
+        ),
+    );
+  };
+  return [
+    ...overlaps("redis.prefixes", "keys and channels", ({ redis }) => redis?.prefixes),
+    ...overlaps("kafka.write", "topics", ({ kafka }) => kafka?.write),
+  ];
+}
+
+/** The default search_path starts with the role's name, if it may use such a schema. */
+const namesOfSchemas = ({ clients, postgresql }: Settings): string[] =>
+  clientsOf(clients, "postgresql")
+    .filter(({ name, rights }) => [rights.read, rights.write].flat().includes(name))
+    .filter(() => postgresql.parameters["search_path"]?.includes("$user") ?? true)
+    .map(
+      ({ name }) =>
+        `clients.${name}: it is named like its schema, so its search_path finds ${name}.TABLE before public.TABLE, unlike that of ` +
+        `the shared login. Name tables with their schemas, or give the client another name, such as ${name}-service`,
+    );
 
 async function checkNamespace(cluster: ClusterApi, name: string, client: ClientSettings): Promise<readonly Finding[]> {
   const { namespace, podLabels, egressPolicy } = client;

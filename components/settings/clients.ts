@@ -26,11 +26,23 @@ const rights = <Shape extends z.ZodRawShape>(shape: Shape) =>
     .refine((given) => Object.keys(given).length > 0, { message: "grants nothing", params: { remove: true } })
     .optional();
 
-const schema = z.string().regex(/^[A-Za-z_]\w{0,62}$/, "is not the name of a schema");
+/** A name or prefix, which people also write as a pattern. */
+const withoutWildcard = (form: RegExp, message: string, wildcard: RegExp) =>
+  z.string().superRefine((text, context) => {
+    if (form.test(text)) return;
+    const suggestion = text.replace(wildcard, "");
+    context.addIssue({ code: "custom", message, params: form.test(suggestion) ? { suggestion } : {} });
+  });
 
-const keyPrefix = z.string().regex(/^[\w:{}./@=-]{1,100}$/, "is not a prefix of letters, digits and `_:{}./@=-`");
+const schema = withoutWildcard(/^[A-Za-z_]\w{0,62}$/, "is not the name of a schema", /\.\*$/);
 
-const topicPrefix = z.string().regex(/^[\w.-]{1,200}$/, "is not a prefix of letters, digits, `.`, `_` and `-`");
+const keyPrefix = withoutWildcard(
+  /^[\w:{}./@=#-]{1,100}$/,
+  "is not a prefix of letters, digits and `_:{}./@=#-`",
+  /^[~&]|\*$/g,
+);
+
+const topicPrefix = withoutWildcard(/^[\w.-]{1,200}$/, "is not a prefix of letters, digits, `.`, `_` and `-`", /\*$/);
 
 const client = z
   .strictObject({

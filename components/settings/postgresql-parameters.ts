@@ -12,6 +12,10 @@ const owned: OwnedKeys = [
   ["max_slot_wal_keep_size", hasSetting("postgresql.maxSlotWalKeepSize")],
   ["wal_keep_size", hasSetting("postgresql.walKeepSize")],
   ["archive_timeout", hasSetting("postgresql.backup.archiveTimeout")],
+  [
+    "synchronous_commit",
+    "acknowledged commits of all roles could be lost. Set it for a role instead: ALTER ROLE ... SET",
+  ],
   ["synchronous_.*", hasSetting("postgresql.synchronousReplicas")],
   ["(superuser_)?reserved_connections", "the check of postgresql.maxConnections counts on its default"],
   [".*_preload_libraries", "a parameter of auto_explain or pgaudit loads that library, and no others are loaded"],

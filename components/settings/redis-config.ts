@@ -14,7 +14,9 @@ const owned: OwnedKeys = [
   ["daemonize|supervised|pidfile|logfile", "the server must run as the container's process, and log to its output"],
 ];
 
-export const redisConfig = serverParameters(/^[a-z][a-z0-9_-]*$/, owned, { true: "yes", false: "no" })
+const syntax = { true: "yes", false: "no", separator: " ", emptyByDefault: ["save", "notify-keyspace-events"] };
+
+export const redisConfig = serverParameters(/^[a-z][a-z0-9_-]*$/, owned, syntax)
   .superRefine((config, context) => {
     if (!/allkeys/i.test(config["maxmemory-policy"] ?? "")) return;
     context.addIssue({

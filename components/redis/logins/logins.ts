@@ -26,9 +26,12 @@ const clientCommands = [
   "-script|flush -script|kill -script|debug -function",
 ];
 
-/** A client's: the keys and channels with its prefixes, and nothing that affects the whole server. */
+/**
+ * A client's: the keys and channels with its prefixes, and nothing that affects the whole server. Redis allows PSUBSCRIBE only with the
+ * very pattern of a rule, so that of socket.io's adapter has its own.
+ */
 export const clientPermissions = (prefixes: readonly string[] = []): string =>
-  [...prefixes.map((prefix) => `~${prefix}* &${prefix}*`), ...clientCommands].join(" ");
+  [...prefixes.map((prefix) => `~${prefix}* &${prefix}* &${prefix}#/#*`), ...clientCommands].join(" ");
 
 /** The file that logins.sh reads, with digests in place of the passwords. */
 export const loginsFile = (logins: readonly Login[]): pulumi.Output<string> =>

@@ -28,7 +28,7 @@ Job nx-broker/nx-redis-logins (not in production):
       metadata:
         annotations:
           checksum/files: cbf4e7b75cc6c6e157e121125d4cef06b472d7cef525203f369ef13400395db0
-          checksum/logins: 324ce60b335a5d8dfd5096ec05c85a7e12b75e9a72522de57ddb36cde86ce3b4
+          checksum/logins: cc32519c78239de3442873b93fb6ba29b573fa83c836be74a51ee09d3a6b9fa9
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: nx-redis-cluster-init
@@ -117,7 +117,7 @@ Secret nx-broker/nx-redis-secret:
       nx_metrics reset on #87085569b2616f201dc522b9f6497a7e009d02a5275222838908459e40119c6e +info +cluster|info +slowlog|len +latency|latest +latency|histogram
     other: |
       nx_metrics reset on #87085569b2616f201dc522b9f6497a7e009d02a5275222838908459e40119c6e +info +cluster|info +slowlog|len +latency|latest +latency|histogram
-      reports reset on #419b9e72c659ab20a00e95e86e74c2d1db00223dcfc79a307af3bd1424aaadc8 ~reports:* &reports:* +@all -@dangerous +info +client|list -scan -randomkey -cluster|getkeysinslot -client|tracking -pubsub|channels -pubsub|shardchannels -script|flush -script|kill -script|debug -function
+      reports reset on #419b9e72c659ab20a00e95e86e74c2d1db00223dcfc79a307af3bd1424aaadc8 ~reports:* &reports:* &reports:#/#* +@all -@dangerous +info +client|list -scan -randomkey -cluster|getkeysinslot -client|tracking -pubsub|channels -pubsub|shardchannels -script|flush -script|kill -script|debug -function
 StatefulSet nx-broker/nx-redis:
   spec.template.spec.containers[redis].args[32]:
     other: --notify-keyspace-events

@@ -32,6 +32,8 @@ test.each([
   "flushall",
   "keys *",
   "scan 0",
+  "sort reports:1",
+  "client tracking on",
   "cluster getkeysinslot 1 1",
   "config get requirepass",
   "acl list",
@@ -41,6 +43,12 @@ test.each([
   "shutdown",
 ])("a client may not %s", async (command) => {
   expect(await as("reports", ...command.split(" "))).toContain("NOPERM");
+});
+
+test("a client may subscribe to the pattern of socket.io's adapter, and to no wider one", async () => {
+  const subscribe = (pattern: string) => nodes.cli(0, "acl", "dryrun", "reports", "psubscribe", pattern);
+  expect(await subscribe("reports:#/#*")).toBe("OK");
+  expect(await subscribe("report*")).toContain("no permissions");
 });
 
 test("the Job removes a login from the nodes that answer, and leaves one that a person has made", async () => {

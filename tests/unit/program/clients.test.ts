@@ -136,3 +136,23 @@ test("an update repeats the warnings of a Job's newest pod, or says that it cann
   expect(await readWarnings(cluster, job)).toEqual(["no schema"]);
   expect(await readWarnings(clusterWith([]), job)).toEqual(matching(/Job n\/job .* cannot be read/));
 });
+
+test("overlapping prefixes and the name of a schema get a warning each", async () => {
+  const clients = {
+    reports: { redis: { prefixes: ["reports:", "reports:a#"] }, kafka: { read: ["stock."], write: ["daily."] } },
+    inventory: {
+      postgresql: { write: ["inventory"] },
+      redis: { prefixes: ["report"] },
+      kafka: { write: ["daily.", "stock."] },
+    },
+  };
+  const found = await findings({ settings: { clients } });
+  expect(found.slice(1)).toEqual(
+    matching(
+      /^warning: clients.inventory.redis.prefixes: "report" overlaps "reports:" of clients.reports/,
+      /"report" overlaps "reports:a#"/,
+      /^warning: clients.inventory.kafka.write: "daily." overlaps "daily."/,
+      /^warning: clients.inventory: it is named like its schema/,
+    ),
+  );
+});

@@ -42,6 +42,32 @@ test.each<[keyof typeof maps, string, unknown, RegExp]>([
   expect(problemsWith(maps[store]({ [key]: value }))).toEqual(matching(reason));
 });
 
+test("pasted values get their advice, all in one run", () => {
+  const parameters = {
+    search_path: ["sale", "public"],
+    synchronous_commit: "off",
+    DateStyle: "iso",
+    max_wal_size: "40GB",
+  };
+  const limits = ["normal 0 0 0", "pubsub 64mb 16mb 90"];
+  const chat = { postgresql: { read: ["sale.*"] }, redis: { prefixes: ["chat:*"] }, kafka: { write: ["chat.*"] } };
+  const config = { save: "", "client-output-buffer-limit": limits, "maxmemory-policy": "allkeys-lru" };
+  expect(problemsWith({ ...maps.postgresql(parameters), ...maps.redis(config), clients: { chat } })).toEqual(
+    matching(
+      /is a list: write it as one text.*search_path '?sale,public'?`/,
+      /synchronous_commit: .*Set it for a role/,
+      /must be in lower case/,
+      /max_wal_size: .*does not fit/,
+      /buffer-limit 'normal 0 0 0 pubsub 64mb 16mb 90'`/,
+      /save: "" is the default already/,
+      /would evict/,
+      / sale`$/,
+      / chat:`$/,
+      / chat\.`$/,
+    ),
+  );
+});
+
 test("an extension that only a parameter can load is refused", () => {
   const postgresql = { extensions: ["pg_trgm", "pgaudit", 'a"; drop'] };
   expect(problemsWith({ postgresql })).toEqual(matching(/one of its parameters/, /not the name of an extension/));

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { connectionTo } from "../../../components/contract/connection.ts";
 import { stateNameOf } from "../../../tools/launcher/cluster/contexts.ts";
-import { storesTable } from "../../../tools/launcher/commands/stores-table.ts";
+import { clientSecrets, storesTable } from "../../../tools/launcher/commands/stores-table.ts";
 import { forPackage } from "../../../tools/launcher/terminal/print.ts";
 import { checkout, pinned } from "../../../tools/launcher/versions.ts";
 
@@ -47,4 +47,14 @@ test.each([
   ["npm ci && npm run build", "npm ci && npm run build"],
 ])("an installed package names its own command in %j", (text, expected) => {
   expect(forPackage(text)).toBe(expected);
+});
+
+test("the clients' Secrets are listed, and no other", () => {
+  const type = "kubernetes:core/v1:Secret";
+  const secret = (parent: string, id: string) => ({ type, id, urn: `urn:pulumi:a::b::bana:data:${parent}$${type}::c` });
+  const resources = [
+    secret("SharedConfig", "nx-backend/nx-shared-secret"),
+    secret("ClientSecrets", "shop/nx-client-a"),
+  ];
+  expect(clientSecrets({ version: 3, deployment: { resources } })).toEqual(["shop/nx-client-a"]);
 });

@@ -1,5 +1,5 @@
 import { updateMarker } from "../../../components/contract/update-marker.ts";
-import { diagnostics, progress } from "../../../tools/launcher/pulumi/output.ts";
+import { diagnostics, notices, progress, withCommand } from "../../../tools/launcher/pulumi/output.ts";
 
 const unchanged = "Previewing update (local):\n\n@ previewing update....\n\nResources:\n    56 unchanged\n";
 
@@ -75,4 +75,29 @@ test("policies that Pulumi did not finish because of another error are no diagno
   expect(diagnostics(report(...claim, ...canceled))).toBe(claim.slice(0, 2).join("\n"));
   expect(diagnostics(report(...canceled, ...claim))).toBe(claim.slice(0, 2).join("\n"));
   expect(diagnostics(report(...canceled))).toContain("context canceled");
+});
+
+test("notices are the program's warnings and restarts, with commands for the launcher's state", () => {
+  const finished = 'warning: [Pod a/b]: Container "reconcile" completed with exit code 0';
+  const output = [
+    "Diagnostics:",
+    "  kubernetes:batch/v1:Job (nx-postgresql-reconcile):",
+    `    ${finished}`,
+    "",
+    "  pulumi:pulumi:Stack (bana-local):",
+    "    warning: using pulumi-language-nodejs from $PATH at /bin",
+    "    warning: two lines:",
+    "      - run `pulumi config rm a`",
+    "    StatefulSet nx-broker/nx-redis restarts its pods, one at a time",
+    "",
+    "Policies:",
+    "    bana@v1",
+  ].join("\n");
+  expect(notices(withCommand(output, "npm run pulumi --"))).toEqual([
+    "warning: two lines:",
+    "  - run `npm run pulumi -- config rm a`",
+    "StatefulSet nx-broker/nx-redis restarts its pods, one at a time",
+  ]);
+  expect(notices(unchanged)).toEqual([]);
+  expect(progress.step(` +  kubernetes:batch/v1:Job b creating (3s) ${finished}`)).toBe("Job b creating (3s)");
 });

@@ -7,7 +7,7 @@ import { kubectlHint, type Target } from "../pulumi/target.ts";
 import { print } from "../terminal/print.ts";
 import { screenReporter } from "../terminal/report.ts";
 import { launcherLogs } from "../versions.ts";
-import { storesTable } from "./stores-table.ts";
+import { clientSecrets, storesTable } from "./stores-table.ts";
 
 /** `npm start`: brings up the cluster and the data layer; skips what is up to date. */
 export async function startCommand(target: Target): Promise<number> {
@@ -23,6 +23,8 @@ export async function startCommand(target: Target): Promise<number> {
   const location = target.context === undefined ? "" : ` in context ${target.context}`;
   print(`\nThe data layer is running${location} (${changes}; ${seconds} s).\n`);
   print(storesTable(connectionsIn(state, target.stack), kubectlHint(target), process.stdout.columns || 120));
+  const clients = clientSecrets(state);
+  if (clients.length > 0) print(["\nSecrets of the clients", ...clients].join("\n  "));
   return 0;
 }
 

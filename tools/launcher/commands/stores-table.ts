@@ -1,6 +1,7 @@
 /** The table of stores that `npm start` prints. */
 import { hostAndPort } from "../../../components/contract/address.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
+import type { ExportedState } from "../drift/exported-state.ts";
 
 const titles = { store: "Store", endpoint: "Endpoint", secret: "Secret", connect: "Connect" } as const;
 
@@ -42,3 +43,7 @@ function asList(row: Row): string {
   const [, ...details] = columns;
   return [row.store, ...details.map((column) => `  ${column.padEnd(8)}  ${row[column]}`)].join("\n");
 }
+
+/** "NAMESPACE/NAME" of each client's Secret. */
+export const clientSecrets = ({ deployment: { resources = [] } }: ExportedState): string[] =>
+  resources.flatMap(({ urn, id }) => (urn.includes("bana:data:ClientSecrets$") && id ? [id] : [])).sort();

@@ -9,6 +9,8 @@ const TOOL_WARNING = /^\s*warning: using pulumi-\S+ from \$PATH/;
 const CANCELED_POLICY = /^\s*error: failed to run (policy|remediation): .*context canceled/;
 /** The line above a resource's diagnostics, "  kubernetes:core/v1:Secret (name):" */
 const RESOURCE = /^ {2}\S+ \(.*\):$/;
+/** The provider's word for a Job that went well. */
+const FINISHED_CONTAINER = /warning: .*completed with exit code 0.*/;
 const LINES_WITHOUT_DIAGNOSTICS = 20;
 
 export const progress = {
@@ -17,7 +19,7 @@ export const progress = {
     const match = /^\s*(\+\+|\+-|--|[-+~=<>]+)\s+(\S+)\s+(\S+)\s+(.*?(?:ing|ed)\b.*)$/.exec(line);
     if (match === null || line.includes("pulumi:pulumi:Stack")) return undefined;
     const [, , type = "", name = "", state = ""] = match;
-    return `${type.split(":").at(-1) ?? type} ${name} ${state.trim()}`;
+    return `${type.split(":").at(-1) ?? type} ${name} ${state.replace(FINISHED_CONTAINER, "").trim()}`;
   },
 
   /** The program's warning of a pod that does not start; undefined for other lines. */
@@ -43,6 +45,22 @@ export const progress = {
     return counts.length === 0 ? "no changes" : counts.join(", ");
   },
 };
+
+/** The lines that the program has logged in a run that succeeded: its warnings, and what restarts. */
+export function notices(output: string): string[] {
+  let isOfProgram = false;
+  return section(output.split("\n"), "Diagnostics:").flatMap((line) => {
+    if (/^ {0,2}\S/.test(line)) isOfProgram = line.startsWith("  pulumi:pulumi:Stack ");
+    return isOfProgram && /^ {4}.*\S/.test(line) && !TOOL_WARNING.test(line) ? [line.slice(4)] : [];
+  });
+}
+
+/**
+ * The program's messages name plain `pulumi`, which does not know the launcher's state.
+ * @param command what runs Pulumi on this stack
+ */
+export const withCommand = (text: string, command: string): string =>
+  text.replaceAll("`pulumi ", () => `\`${command} `);
 
 /**
  * Why Pulumi failed: diagnostics and then mandatory policy violations, which are the reason if there are both; or the

@@ -20,7 +20,7 @@ import { pulumiEnvironment, type Environment } from "./environment.ts";
 import { handOverFields, lostWithUpdate } from "./former-layer.ts";
 import { imageSetting } from "./image-setting.ts";
 import { liveLocks } from "./locks.ts";
-import { diagnostics, progress } from "./output.ts";
+import { diagnostics, notices, progress, withCommand } from "./output.ts";
 import { mandatoryPolicies } from "./policy-pack.ts";
 import { rebuiltCluster } from "./rebuilt-cluster.ts";
 import { project } from "./stack-files.ts";
@@ -70,9 +70,14 @@ export async function up(environment: Environment): Promise<Update> {
   comparing.catch(() => undefined);
   const previewed = await preview(environment, comparing);
   const drift = await comparing;
+  const announced = notices(previewed);
+  environment.report.warn(announced);
   if (drift.length === 0 && progress.isUnchanged(previewed)) return { changes: progress.summary(previewed), state };
   if (drift.length > 0) environment.report.warn(["Repairing what differs from the stack:", ...asList(drift)]);
-  const changes = progress.summary(await update(environment, drift.length > 0));
+  const output = await update(environment, drift.length > 0);
+  const isNew = (line: string) => !announced.includes(line) && progress.podProblem(line) === undefined;
+  environment.report.warn(notices(output).filter((line) => line.startsWith("warning: ") && isNew(line)));
+  const changes = progress.summary(output);
   const updated = await exportedState(environment);
   const left = drift.length > 0 ? await findDrift(api, stackState(environment, updated)) : [];
   if (left.length === 0) return { changes, state: updated };
@@ -128,8 +133,10 @@ async function warn({ target, configFile, report }: Environment, problem: string
 /** Runs one Pulumi command and resolves with its standard output. */
 async function succeed(environment: Environment, log: PhaseLog, args: readonly string[]): Promise<string> {
   const { stdout, stderr, code } = await runInterruptibly(environment, log, args);
-  if (code === 0) return stdout;
-  throw new Error(`pulumi ${args[0] ?? ""} failed:\n${diagnostics(`${stdout}\n${stderr}`)}\n(log: ${log.path})`);
+  const command = pulumiHint(environment.target);
+  if (code === 0) return withCommand(stdout, command);
+  const reason = withCommand(diagnostics(`${stdout}\n${stderr}`), command);
+  throw new Error(`pulumi ${args[0] ?? ""} failed:\n${reason}\n(log: ${log.path})`);
 }
 
 async function runInterruptibly(environment: Environment, log: PhaseLog, args: readonly string[]): Promise<Result> {

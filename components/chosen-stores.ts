@@ -20,12 +20,14 @@ import { PostgresqlOnCloudNativePg } from "./postgresql/cloudnative-pg/postgresq
 import type { LiveClusters } from "./postgresql/cloudnative-pg/state.ts";
 import { Postgresql } from "./postgresql/statefulset/postgresql.ts";
 import { searchWorkers } from "./search/endpoint.ts";
+import type { ObservedObjects } from "./update/repairs.ts";
 
 export interface ChosenStoreArgs {
   readonly settings: Settings;
   readonly api: ClusterApi;
   /** An image's reference in the registry or mirror. */
   readonly image: (reference: string) => string;
+  readonly observed: ObservedObjects;
   readonly network: Network;
   readonly operators: Operators;
   readonly volumeClaims: VolumeClaims;
@@ -98,7 +100,7 @@ export function postgresqlStore(
 
 /** Kafka with its users. */
 export function kafkaStore(
-  { settings, api, image, volumeClaims, exporters, operators }: ChosenStoreArgs,
+  { settings, api, image, volumeClaims, exporters, operators, observed }: ChosenStoreArgs,
   opts: pulumi.ComponentResourceOptions,
 ): KafkaStore {
   const { images, nodePools: pools, cluster, debezium: captureSettings } = settings;
@@ -154,6 +156,7 @@ export function kafkaStore(
       pools,
       volumeClaims,
       application,
+      observed,
       users: [capture, ...readers, ...clients.map(clientUser)],
       ...(exporters && { exporter: { settings: exporters, image: image(images.kafkaExporter) } }),
     },

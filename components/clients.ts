@@ -10,6 +10,10 @@ import type { LiveLayer } from "./ownership/live-layer.ts";
 import { declaredTimeouts } from "./postgresql/parameters.ts";
 import { redisVariables } from "./redis/redis.ts";
 import { merged } from "./shared-config.ts";
+import { observedObject, observedPrimary, readyPods } from "./update/observed.ts";
+import type { ObservedObjects } from "./update/repairs.ts";
+
+const secretOf = (client: string) => `nx-client-${client}`;
 
 const reconciledStores = Object.keys(reconcilers) as ReconciledStore[];
 
@@ -31,9 +35,23 @@ export function storesToReconcile(settings: Settings, running: readonly Reconcil
   );
 }
 
-/** Created when its logins work. */
+/** The clients whose Secret exists already. */
+export async function findPublished(cluster: Pick<LiveLayer, "read">, clients: ClientsSettings): Promise<string[]> {
+  const found = Object.entries(clients).map(async ([client, { namespace }]) => {
+    const metadata = { name: secretOf(client), namespace };
+    return (await cluster.read({ apiVersion: "v1", kind: "Secret", metadata })) ? [client] : [];
+  });
+  return (await Promise.all(found)).flat();
+}
+
+export const isReconciledPrimary = (observed: ObservedObjects, settings: Settings): boolean =>
+  observedObject(observed, "Job", reconcilers.postgresql.name) !== undefined &&
+  readyPods(observedPrimary(observed, settings)) > 0;
+
 interface Logins extends pulumi.Resource {
   readonly logins: readonly Credential[];
+  /** Created when they work. @default the whole component */
+  readonly loginsReady?: readonly pulumi.Resource[];
 }
 
 export interface ClientSecretsArgs {
@@ -41,6 +59,8 @@ export interface ClientSecretsArgs {
   readonly layer: Readonly<Record<ReconciledStore, Store>> & { readonly kafka: KafkaStore };
   /** False for a store without clients. */
   readonly logins: Readonly<Record<ReconciledStore, Logins | false>>;
+  /** The clients whose Secret exists already. */
+  readonly published: readonly string[];
 }
 
 type Variables = Readonly<Record<string, pulumi.Input<string>>>;
@@ -56,16 +76,24 @@ const loginVariables: Readonly<Record<ReconciledStore | "kafka", (login: Credent
   typesense: ({ password }) => ({ APP_ENV_TYPESENSE_API_KEY: password }),
 };
 
-/** The Secret `nx-client-NAME` in each client's namespace, with all variables of its stores. It gets a login once that works. */
+/**
+ * The Secret `nx-client-NAME` in each client's namespace, with all variables of its stores. A new one waits until its logins work. Later
+ * passwords go to it and to the stores at the same time: after a failure Pulumi starts no further step, so whichever waited would keep
+ * the old ones.
+ */
 export class ClientSecrets extends pulumi.ComponentResource {
-  constructor(name: string, { clients, layer, logins }: ClientSecretsArgs, opts?: pulumi.ComponentResourceOptions) {
+  constructor(
+    name: string,
+    { clients, layer, logins, published }: ClientSecretsArgs,
+    opts?: pulumi.ComponentResourceOptions,
+  ) {
     super("bana:data:ClientSecrets", name, {}, opts);
     for (const [client, { namespace, kafka }] of Object.entries(clients)) {
       const used = [
         ...reconciledStores.flatMap((store) => {
           const ready = logins[store];
           const login = ready && ready.logins.find(({ username }) => username === client);
-          return login ? [{ store, login, ready }] : [];
+          return login ? [{ store, login, ready: ready.loginsReady ?? ready }] : [];
         }),
         ...(kafka ? [{ store: "kafka" as const, login: layer.kafka.user(client), ready: layer.kafka.usersReady }] : []),
       ];
@@ -73,11 +101,11 @@ export class ClientSecrets extends pulumi.ComponentResource {
         ...layer[store].sharedVariables.plain,
         ...loginVariables[store](login),
       }));
-      const metadata = { name: `nx-client-${client}`, namespace, labels: commonLabels };
+      const metadata = { name: secretOf(client), namespace, labels: commonLabels };
       new k8s.core.v1.Secret(
         metadata.name,
         { metadata, type: "Opaque", stringData: merged(variables) },
-        { parent: this, dependsOn: used.map(({ ready }) => ready) },
+        { parent: this, dependsOn: published.includes(client) ? [] : used.flatMap(({ ready }) => ready) },
       );
     }
     this.registerOutputs();

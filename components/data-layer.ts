@@ -7,7 +7,7 @@ import { clientsOf } from "./settings/clients.ts";
 import { monitoringInUse, storeInUse } from "./settings/index.ts";
 import { usesSearch } from "./settings/search.ts";
 import { kafkaStore, postgresqlStore } from "./chosen-stores.ts";
-import { ClientSecrets, storesToReconcile } from "./clients.ts";
+import { ClientSecrets, isReconciledPrimary, storesToReconcile } from "./clients.ts";
 import { openClusterApi } from "./cluster/api.ts";
 import type { Connection } from "./contract/connection.ts";
 import { log, Refusal } from "./contract/messages.ts";
@@ -82,7 +82,7 @@ export class DataLayer extends pulumi.ComponentResource {
 
   constructor(name: string, args: DataLayerArgs, opts?: pulumi.ComponentResourceOptions) {
     refuseSecondLayer();
-    const { found, settings, context } = args;
+    const { found, settings, context, observed = {} } = args;
     const api =
       args.cluster ?? openClusterApi({ context: new Promise((known) => pulumi.output(context).apply(known)) });
     const ownership = new Ownership({ found, takeOver: settings.cluster.takeOver, api });
@@ -103,7 +103,7 @@ export class DataLayer extends pulumi.ComponentResource {
     const { provider, state } = ownership.connect(this, args);
     // If preflight fails, the ownership check never settles: chain both, so that dependents reject.
     const allowed = planCheck.passed.then(() => ownership.checked);
-    const transformations = courseOfUpdate(settings, api, args.observed ?? {});
+    const transformations = courseOfUpdate(settings, api, observed);
     const own = {
       parent: this,
       providers: [provider],
@@ -133,7 +133,7 @@ export class DataLayer extends pulumi.ComponentResource {
     const monitoring = monitoringInUse(settings.monitoring);
     const exporters = monitoring && { ...monitoring, pool: pools.default };
     const exporter = (reference: string) => exporters && { exporter: { settings: exporters, image: image(reference) } };
-    const chosen = { settings, api, image, volumeClaims, exporters, network, operators };
+    const chosen = { settings, api, image, volumeClaims, exporters, network, operators, observed };
     const live = { clusters: args.postgresqlClusters, primary: args.postgresqlPrimary };
     this.postgresql = postgresqlStore(chosen, live, afterTrials);
     this.kafka = kafkaStore(chosen, afterTrials);
@@ -215,24 +215,26 @@ export class DataLayer extends pulumi.ComponentResource {
           ownRoles: [readerRoles.capture, ...search.map(() => readerRoles.search)],
           image: image(images.postgresql),
           pool: pools.default,
+          isRunning: isReconciledPrimary(observed, settings),
+          readers: [this.debezium, ...search],
         },
-        // Their Jobs create those roles, and grant rights on the same tables.
-        { ...own, dependsOn: [this.debezium, ...search] },
+        afterTrials,
       );
     const keys =
       reconciled.includes("typesense") &&
       new TypesenseKeys(
         {
           clients: clientsOf(settings.clients, "typesense"),
-          adminKey: this.typesense.apiKey,
+          typesense: this.typesense,
           image: image(images.node),
           pool: pools.default,
         },
-        { ...own, dependsOn: [this.typesense] },
+        afterTrials,
       );
     if (Object.keys(settings.clients).length > 0) {
       const logins = { postgresql: roles, redis, typesense: keys };
-      new ClientSecrets("clients", { clients: settings.clients, layer: this, logins }, afterTrials);
+      const published = args.publishedClients ?? [];
+      new ClientSecrets("clients", { clients: settings.clients, layer: this, logins, published }, afterTrials);
     }
 
     const stores = [this.postgresql, this.redis, this.kafka, this.typesense];

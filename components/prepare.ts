@@ -1,7 +1,7 @@
 /** What comes before `new DataLayer`: the settings, the manifests of operators, and what the cluster has. */
 import type * as pulumi from "@pulumi/pulumi";
 import { openClusterApi, type ClusterApi } from "./cluster/api.ts";
-import { findReconcilers } from "./clients.ts";
+import { findPublished, findReconcilers } from "./clients.ts";
 import { log } from "./contract/messages.ts";
 import type { ReconciledStore } from "./contract/reconcilers.ts";
 import { capture } from "./debezium/capture/pods.ts";
@@ -43,6 +43,8 @@ export interface DataLayerArgs {
   readonly observed?: ObservedObjects;
   /** The stores whose reconciler runs already. @default none */
   readonly reconcilers?: readonly ReconciledStore[];
+  /** The clients whose Secret exists already. @default none */
+  readonly publishedClients?: readonly string[];
   /** Which pods must be on different nodes. @default they only prefer it */
   readonly placement?: Placement;
   /** The cluster that the layer's objects are compared with before any of them is registered. @default they are not compared */
@@ -114,6 +116,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
     found,
     observed,
     reconcilers,
+    publishedClients: await findPublished(found, settings.clients),
     placement,
     cluster,
   };

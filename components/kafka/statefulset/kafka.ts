@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import type { KafkaSettings, NodePool } from "../../settings/index.ts";
+import { minInSyncReplicas } from "../../settings/kafka.ts";
 import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
 import type { KafkaStore, SharedVariables } from "../../contract/stores.ts";
 import { checksum, readFiles } from "../../kubernetes/config-files.ts";
@@ -9,6 +10,8 @@ import { configMap, opaqueSecret } from "../../kubernetes/objects.ts";
 import { service } from "../../kubernetes/service.ts";
 import { statefulSet } from "../../kubernetes/stateful-set.ts";
 import type { VolumeClaims } from "../../kubernetes/volume-claims.ts";
+import { observedObject, readyPods } from "../../update/observed.ts";
+import type { ObservedObjects } from "../../update/repairs.ts";
 import { logVolumes } from "../retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
 import { KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
@@ -43,6 +46,7 @@ export interface KafkaArgs {
   readonly application: string;
   /** Users in addition to `application` and those of the settings. */
   readonly users: readonly KafkaUserArgs[];
+  readonly observed: ObservedObjects;
   /** @default no metrics */
   readonly exporter?: KafkaExporterArgs;
 }
@@ -124,7 +128,9 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     // Depends on the brokers so that `destroy` deletes it first: stop.sh then knows that no peer will return.
     service(kafka.name, { endpoint: kafka, ports: { internal, client } }, { ...own, dependsOn: brokers });
 
-    this.usersReady = this.#usersJob(args, others, [config, brokers]);
+    // The users' Secrets have new passwords at once. An update that fails during the brokers' rollout would never start the Job.
+    const before = this.#isRotation(args).apply((isRotation): pulumi.Resource => (isRotation ? config : brokers));
+    this.usersReady = this.#usersJob(args, others, [config, before]);
     if (Object.keys(settings.topics).length > 0) this.#topicsJob(args, others, [config, brokers]);
     // It ends if no broker answers.
     if (args.exporter) exportKafka(args.exporter, hosts(settings.brokers, "internal"), { ...own, dependsOn: brokers });
@@ -148,10 +154,20 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     this.registerOutputs();
   }
 
+  /** Whether the update changes a password in a cluster that runs. */
+  #isRotation({ observed }: KafkaArgs): pulumi.Output<boolean> {
+    if (readyPods(observedObject(observed, "StatefulSet", kafka.name)) < minInSyncReplicas) return pulumi.output(false);
+    const applied = observedObject(observed, "Job", usersJob)?.spec?.template?.metadata?.annotations ?? {};
+    const changes = this.#users.map(({ username, checksum }) =>
+      checksum.apply((wanted) => (applied[`checksum/user-${username}`] ?? wanted) !== wanted),
+    );
+    return pulumi.all(changes).apply((each) => each.includes(true));
+  }
+
   #usersJob(
     { settings, image, pools }: KafkaArgs,
     files: Readonly<Record<"users.sh", string>>,
-    dependsOn: readonly pulumi.Resource[],
+    dependsOn: readonly pulumi.Input<pulumi.Resource>[],
   ): pulumi.Resource {
     const own = { parent: this };
     const { namespace } = kafka;

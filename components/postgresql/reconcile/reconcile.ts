@@ -21,7 +21,11 @@ export interface PostgresqlReconcileArgs {
   readonly api: ClusterApi;
   readonly settings: PostgresqlSettings;
   readonly clients: readonly ClientOf<"postgresql">[];
-  readonly postgresql: Pick<PostgresqlStore, "primary" | "database" | "superuser" | "captureRevision">;
+  readonly postgresql: Pick<PostgresqlStore, "primary" | "database" | "superuser" | "captureRevision" | "primaryReady">;
+  /** Whether the primary runs and has been reconciled before, so that new passwords need not wait for its rollout. */
+  readonly isRunning: boolean;
+  /** Their Jobs create `ownRoles`, and grant rights on the same tables. */
+  readonly readers: readonly pulumi.Resource[];
   /** Roles of the layer's other components, for which no timeout holds. */
   readonly ownRoles: readonly string[];
   /** Image with the PostgreSQL clients. */
@@ -43,8 +47,16 @@ export const declaration = (args: Pick<PostgresqlReconcileArgs, "settings" | "cl
     ownRoles: args.ownRoles,
   });
 
+const environment = ({ postgresql: { primary, database, superuser } }: PostgresqlReconcileArgs) => ({
+  PGHOST: primary.host,
+  PGPORT: String(primary.port),
+  PGDATABASE: database,
+  PGUSER: superuser.username,
+  PGCONNECT_TIMEOUT: "30",
+  VERIFIERS: "/credentials/verifiers",
+});
+
 function reconcilePod(args: PostgresqlReconcileArgs, checksums: JobPodArgs["checksums"]): JobPodArgs {
-  const { primary, database, superuser } = args.postgresql;
   return {
     labels: postgresqlReconcile.pods,
     checksums,
@@ -59,14 +71,9 @@ function reconcilePod(args: PostgresqlReconcileArgs, checksums: JobPodArgs["chec
       image: args.image,
       command: [...psql, "--file=/scripts/reconcile.sql"],
       env: {
-        PGHOST: primary.host,
-        PGPORT: String(primary.port),
-        PGDATABASE: database,
-        PGUSER: superuser.username,
-        PGPASSWORD: { secret: superuser.secretName, key: "password" },
-        PGCONNECT_TIMEOUT: "30",
+        ...environment(args),
+        PGPASSWORD: { secret: args.postgresql.superuser.secretName, key: "password" },
         DECLARED: literal(declaration(args)),
-        VERIFIERS: "/credentials/verifiers",
       },
       mounts: { scripts: "/scripts", verifiers: "/credentials" },
       resources: { requests: { cpu: "50m", memory: "32Mi" }, limits: { cpu: "500m", memory: "128Mi" } },
@@ -74,9 +81,26 @@ function reconcilePod(args: PostgresqlReconcileArgs, checksums: JobPodArgs["chec
   };
 }
 
+function loginsPod(args: PostgresqlReconcileArgs, checksums: JobPodArgs["checksums"]): JobPodArgs {
+  const { volumes, container, ...pod } = reconcilePod(args, checksums);
+  return {
+    ...pod,
+    volumes: { ...volumes, superuser: secretFiles(args.postgresql.superuser.secretName) },
+    container: {
+      ...container,
+      name: "logins",
+      command: ["sh", "/scripts/logins.sh"],
+      env: { ...environment(args), SUPERUSER: "/superuser" },
+      mounts: { ...container.mounts, superuser: "/superuser" },
+    },
+  };
+}
+
 /** What the settings declare inside PostgreSQL, whoever runs it: the clients' roles, extensions and timeouts. */
 export class PostgresqlReconcile extends pulumi.ComponentResource {
   readonly logins: readonly ClientLogin[];
+  /** Created when the clients can log in; empty if there are none. */
+  readonly loginsReady: readonly pulumi.Resource[];
 
   constructor(args: PostgresqlReconcileArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:PostgresqlReconcile", name, {}, opts);
@@ -87,6 +111,7 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
     const secret = opaqueSecret(name, { namespace }, { verifiers }, own);
     const files = readFiles(import.meta.dirname, [
       "reconcile.sql",
+      "logins.sh",
       "logins.sql",
       "rights.sql",
       "clients.sql",
@@ -94,16 +119,20 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
       "timeouts.sql",
     ]);
     const scripts = configMap(name, { namespace }, files, own);
-    const pod = reconcilePod(args, {
+    const checksums = {
       files: checksum(files),
       // A recovered database has the roles and passwords of its time.
       "primary-server": args.postgresql.captureRevision,
       ...checksumsOf(this.logins),
-    });
+    };
+    const inputs = [scripts, secret, ...this.logins];
+    const early = { ...own, dependsOn: [...inputs, ...(args.isRunning ? [] : [args.postgresql.primaryReady])] };
+    const logins = { namespace, pod: loginsPod(args, checksums) };
+    this.loginsReady = this.logins.length > 0 ? [initJob("nx-postgresql-logins", logins, early)] : [];
     initJob(
       name,
-      { namespace, pod },
-      { ...own, hooks: repeatWarnings(name, args.api), dependsOn: [scripts, secret, ...this.logins] },
+      { namespace, pod: reconcilePod(args, checksums) },
+      { ...own, hooks: repeatWarnings(name, args.api), dependsOn: [...inputs, ...this.loginsReady, ...args.readers] },
     );
     this.registerOutputs();
   }

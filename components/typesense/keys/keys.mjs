@@ -11,10 +11,11 @@ const { KEYS, PORT, TYPESENSE_URL, TYPESENSE_API_KEY, INTERVAL_MS } = process.en
 const mark = "nx-client:";
 
 // Typesense neither shows nor changes a key, so its description has a digest of everything.
-const declared = Object.entries(JSON.parse(readFileSync(KEYS, "utf8"))).map(([client, key]) => {
-  const digest = createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 16);
-  return { ...key, description: `${mark}${client}:${digest}` };
-});
+const readDeclared = () =>
+  Object.entries(JSON.parse(readFileSync(KEYS, "utf8"))).map(([client, key]) => {
+    const digest = createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 16);
+    return { ...key, description: `${mark}${client}:${digest}` };
+  });
 
 async function call(method, path, body) {
   const response = await fetch(`${TYPESENSE_URL}${path}`, {
@@ -32,6 +33,8 @@ const lacking = (keys, others) => keys.filter((key) => !others.some((other) => o
 
 /** Resolves with whether there was nothing to do. */
 async function reconcile() {
+  // Each time: an update that fails may change the Secret without replacing this pod.
+  const declared = readDeclared();
   const existing = (await call("GET", "/keys")).keys.filter(({ description }) => description.startsWith(mark));
   const [revoked, missing] = [lacking(existing, declared), lacking(declared, existing)];
   for (const { id, description } of revoked) {

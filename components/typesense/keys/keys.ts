@@ -16,7 +16,7 @@ const { name, namespace } = reconcilers.typesense;
 
 export interface TypesenseKeysArgs {
   readonly clients: readonly ClientOf<"typesense">[];
-  readonly adminKey: SearchStore["apiKey"];
+  readonly typesense: SearchStore;
   /** Node.js: Typesense's image has no HTTP client. */
   readonly image: string;
   readonly pool: NodePool;
@@ -83,7 +83,7 @@ export class TypesenseKeys extends pulumi.ComponentResource {
     const scripts = configMap(name, typesenseKeys, files, own);
     const pod = keysPod(args, {
       files: checksum({ ...files, rights: JSON.stringify(clients.map(({ rights }) => rights)) }),
-      "api-key": args.adminKey.checksum,
+      "api-key": args.typesense.apiKey.checksum,
       ...checksumsOf(this.logins),
     });
     new k8s.apps.v1.Deployment(
@@ -98,7 +98,7 @@ export class TypesenseKeys extends pulumi.ComponentResource {
           template: restrictedPod(pod),
         },
       },
-      { ...own, dependsOn: [scripts, secret, ...this.logins] },
+      { ...own, dependsOn: [args.typesense, scripts, secret, ...this.logins] },
     );
     this.registerOutputs();
   }

@@ -3,6 +3,7 @@ ConfigMap nx-persistent/nx-postgresql-reconcile (not in production):
   data:
     clients.sql: components/postgresql/reconcile/clients.sql 11f79ecc8ff2
     extensions.sql: components/postgresql/reconcile/extensions.sql 21ebd063496c
+    logins.sh: components/postgresql/reconcile/logins.sh d79d8c564be2
     logins.sql: components/postgresql/reconcile/logins.sql 6c1d0a945661
     reconcile.sql: components/postgresql/reconcile/reconcile.sql 0b098b31ba26
     rights.sql: components/postgresql/reconcile/rights.sql 06e628cce8d3
@@ -14,6 +15,101 @@ ConfigMap nx-persistent/nx-postgresql-reconcile (not in production):
       app.kubernetes.io/part-of: bana-data-layer
     name: nx-postgresql-reconcile
     namespace: nx-persistent
+Job nx-persistent/nx-postgresql-logins (not in production):
+  apiVersion: batch/v1
+  kind: Job
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/name: nx-postgresql-reconcile
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-logins
+    namespace: nx-persistent
+  spec:
+    activeDeadlineSeconds: 900
+    backoffLimit: 3
+    template:
+      metadata:
+        annotations:
+          checksum/client-reports: 9b95e697494834fcb3c35c1c5a0f912a8bdd2b0971aeb5c7d62b94c0f5ceaffa
+          checksum/files: 41f39fd0d2153e5b49527dd4023272789843d9e3d427ecd2aaa71819cd11024e
+          checksum/primary-server: nx-postgresql
+        labels:
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: nx-postgresql-reconcile
+          app.kubernetes.io/part-of: bana-data-layer
+      spec:
+        automountServiceAccountToken: false
+        containers:
+          - command:
+              - sh
+              - /scripts/logins.sh
+            env:
+              - name: PGHOST
+                value: nx-postgresql-primary.nx-persistent.svc.cluster.local
+              - name: PGPORT
+                value: "5432"
+              - name: PGDATABASE
+                value: nx_seller_core
+              - name: PGUSER
+                value: postgres
+              - name: PGCONNECT_TIMEOUT
+                value: "30"
+              - name: VERIFIERS
+                value: /credentials/verifiers
+              - name: SUPERUSER
+                value: /superuser
+            image: postgres:17-alpine
+            name: logins
+            resources:
+              limits:
+                cpu: 500m
+                memory: 128Mi
+              requests:
+                cpu: 50m
+                memory: 32Mi
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                  - ALL
+              readOnlyRootFilesystem: true
+            terminationMessagePolicy: FallbackToLogsOnError
+            volumeMounts:
+              - mountPath: /scripts
+                name: scripts
+                readOnly: true
+              - mountPath: /credentials
+                name: verifiers
+                readOnly: true
+              - mountPath: /superuser
+                name: superuser
+                readOnly: true
+        enableServiceLinks: false
+        nodeSelector:
+          node.kubernetes.io/pool: default
+        restartPolicy: OnFailure
+        securityContext:
+          fsGroup: 70
+          fsGroupChangePolicy: OnRootMismatch
+          runAsGroup: 70
+          runAsNonRoot: true
+          runAsUser: 70
+          seccompProfile:
+            type: RuntimeDefault
+        terminationGracePeriodSeconds: 5
+        volumes:
+          - configMap:
+              name: nx-postgresql-reconcile
+            name: scripts
+          - name: verifiers
+            secret:
+              defaultMode: 288
+              secretName: nx-postgresql-reconcile
+          - name: superuser
+            secret:
+              defaultMode: 288
+              secretName: nx-postgresql-superuser-secret
 Job nx-persistent/nx-postgresql-reconcile (not in production):
   apiVersion: batch/v1
   kind: Job
@@ -31,7 +127,7 @@ Job nx-persistent/nx-postgresql-reconcile (not in production):
       metadata:
         annotations:
           checksum/client-reports: 9b95e697494834fcb3c35c1c5a0f912a8bdd2b0971aeb5c7d62b94c0f5ceaffa
-          checksum/files: f263feafadd5593bf808c12d7a7db7b7a070a21c7ab04b68da3baceeaac0f62e
+          checksum/files: 41f39fd0d2153e5b49527dd4023272789843d9e3d427ecd2aaa71819cd11024e
           checksum/primary-server: nx-postgresql
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -58,17 +154,17 @@ Job nx-persistent/nx-postgresql-reconcile (not in production):
                 value: nx_seller_core
               - name: PGUSER
                 value: postgres
+              - name: PGCONNECT_TIMEOUT
+                value: "30"
+              - name: VERIFIERS
+                value: /credentials/verifiers
               - name: PGPASSWORD
                 valueFrom:
                   secretKeyRef:
                     key: password
                     name: nx-postgresql-superuser-secret
-              - name: PGCONNECT_TIMEOUT
-                value: "30"
               - name: DECLARED
                 value: '{"clients":{"reports":{"sale":"read"}},"extensions":["vector"],"timeouts":{"lock_timeout":"5s"},"ownRoles":["cdc_user"]}'
-              - name: VERIFIERS
-                value: /credentials/verifiers
             image: postgres:17-alpine
             name: reconcile
             resources:

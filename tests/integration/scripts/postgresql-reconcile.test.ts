@@ -1,7 +1,9 @@
 import { beforeAll, describe, expect, test } from "@jest/globals";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { scramVerifier } from "../../../components/postgresql/reconcile/verifier.ts";
 import { application, reconciledPrimary, reports } from "./reconciled.ts";
+import { scripts } from "./server.ts";
 
 const { primary, reconcile, apply, as } = reconciledPrimary(25492);
 
@@ -36,6 +38,23 @@ describe("a client", () => {
     expect(verifier()).toBe(before);
     const recorded = primary.sql("select query from public.pg_stat_statements");
     expect(readFileSync(path.join(primary.data, "log/server.log"), "utf8") + recorded).not.toContain("SCRAM-SHA-256$");
+  });
+
+  test("gets a new password from a Job that waits until the superuser can log in", () => {
+    const [login, verifiers] = [primary.volume, path.join(scripts, "verifiers")];
+    writeFileSync(verifiers, JSON.stringify({ reports: scramVerifier("rotated") }));
+    const variables = [
+      `SUPERUSER=${login}`,
+      `VERIFIERS=${verifiers}`,
+      "PGHOST=127.0.0.1",
+      "PGUSER=postgres",
+      "PGDATABASE=nx_seller_core",
+    ];
+    // The Secret changes after the first refusal.
+    const job = `echo former >${login}/password; { sh ${scripts}/reconcile/logins.sh; echo "exit $?"; } 2>&1 |
+      { read -r line; echo "$line"; echo postgres-first >${login}/password; cat; }`;
+    expect(primary.run("env", ...variables, "sh", "-c", job).output).toMatch(/authentication failed.*exit 0\n$/s);
+    expect(as("reports", "table sale.orders", "rotated")).toBe("1");
   });
 
   test("loses what is no longer declared, on later tables too, and its former password", () => {

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, expect, test } from "@jest/globals";
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -65,6 +65,17 @@ test("one key searches an alias, also as the parent of scoped keys, and another 
   await expect(search("writer", "products2")).resolves.toMatchObject({ found: 1 });
   await expect(as("writer").collections("products2").delete()).rejects.toMatchObject(forbidden);
   await expect(as("writer").keys().retrieve()).rejects.toMatchObject(forbidden);
+});
+
+test("a pod that keeps running follows its Secret", async () => {
+  const rights = { search: ["products"] };
+  await declare({ reader: rights, writer: { write: ["products2"] } });
+  writeFileSync(
+    path.join(folder, "keys"),
+    readFileSync(path.join(folder, "keys"), "utf8").replace('"value":"reader"', '"value":"next"'),
+  );
+  await eventually(() => search("next", "products"), { interval: 0.1 });
+  await expect(search("reader", "products")).rejects.toMatchObject(forbidden);
 });
 
 test("changed rights keep the key's value, and a removed client loses its key", async () => {

@@ -37,9 +37,9 @@ test("their pods are restricted, and their passwords are only in Secrets, where 
   expect(passwords.map(password)).toEqual(passwords.map((name) => `generated-${name}`));
 });
 
-test("the client's Secret waits for its logins, and the servers for the trials", () => {
+test("a new client's Secret waits for its logins, and the servers for the trials", () => {
   expect(plan.waits.get("kubernetes:core/v1:Secret nx-client-reports")).toEqual(
-    expect.arrayContaining(["nx-postgresql-reconcile", "nx-redis-logins", "KafkaUser-reports", "nx-typesense-keys"]),
+    expect.arrayContaining(["nx-postgresql-logins", "nx-redis-logins", "KafkaUser-reports", "nx-typesense-keys"]),
   );
   for (const store of ["PostgresqlOnCloudNativePg nx-postgresql", "Redis nx-redis", "StrimziKafka nx-kafka"])
     expect(plan.waits.get(`bana:data:${store}`)).toContain(`${store.split(" ")[1] ?? ""}-trial`);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "@jest/globals";
-import { findReconcilers, storesToReconcile } from "../../../components/clients.ts";
+import { findPublished, findReconcilers, storesToReconcile } from "../../../components/clients.ts";
 import { commonLabels } from "../../../components/contract/names.ts";
 import { readWarnings } from "../../../components/kubernetes/job-warnings.ts";
 import { flows } from "../../../components/network/flows.ts";
@@ -155,4 +155,11 @@ test("overlapping prefixes and the name of a schema get a warning each", async (
       /^warning: clients.inventory: it is named like its schema/,
     ),
   );
+});
+
+test("a client is published once its own namespace has its Secret", async () => {
+  const cluster = clusterWith(["nx-backend/nx-client-a", "other/nx-client-b"].map((at) => named("v1", "Secret", at)));
+  expect(await findPublished(cluster, settingsWith({ clients: { a: { redis }, b: { redis } } }).clients)).toEqual([
+    "a",
+  ]);
 });

@@ -1,0 +1,56 @@
+/** After a failure Pulumi starts no further step, so nothing that carries a new password may wait for a rollout or a Job. */
+import { beforeAll, expect, test } from "@jest/globals";
+import type * as preparation from "../../../components/prepare.ts";
+import { someClients } from "../../../tools/pages/given-settings.ts";
+import { planOf, type Plan } from "./plan.ts";
+
+const running = (name: string) => ({ metadata: { name }, status: { readyReplicas: 3 } });
+const template = { metadata: { annotations: { "checksum/user-reports": "of the former password" } } };
+const observed = {
+  StatefulSet: ["nx-kafka", "nx-postgresql-primary"].map(running),
+  Job: ["nx-postgresql-reconcile", "nx-kafka-scram-init"].map((name) => ({ metadata: { name }, spec: { template } })),
+};
+
+let plan: Plan;
+
+beforeAll(async () => {
+  const file = "../../../components/prepare.ts";
+  jest.doMock(file, () => {
+    const actual = jest.requireActual<typeof preparation>(file);
+    const prepareDataLayer: typeof actual.prepareDataLayer = async (settings) => ({
+      ...(await actual.prepareDataLayer(settings)),
+      observed,
+      publishedClients: ["reports"],
+    });
+    return { ...actual, prepareDataLayer };
+  });
+  plan = await planOf("staging", { clients: someClients });
+});
+
+function workloadsBefore(resource: string): string[] {
+  expect(plan.dependencies.has(resource)).toBe(true);
+  const found = new Set([resource]);
+  for (const each of found) {
+    for (const next of [...(plan.dependencies.get(each) ?? []), plan.parents.get(each) ?? ""]) found.add(next);
+  }
+  return [...found].slice(1).filter((each) => /:(StatefulSet|Deployment|Job) /.test(each));
+}
+
+test.each([
+  "core/v1:Secret nx-shared-secret",
+  "core/v1:Secret nx-client-reports",
+  "core/v1:Secret nx-postgresql-app-secret",
+  "core/v1:Secret nx-redis-secret",
+  "core/v1:Secret nx-typesense-keys",
+  "apps/v1:StatefulSet nx-typesense",
+  "batch/v1:Job nx-postgresql-logins",
+  "batch/v1:Job nx-kafka-scram-init",
+])("in a rotation, %s waits for no workload", (resource) => {
+  expect(workloadsBefore(`kubernetes:${resource}`)).toEqual([]);
+});
+
+test("the clients' rights still wait for the Jobs that grant on the same tables", () => {
+  expect(workloadsBefore("kubernetes:batch/v1:Job nx-postgresql-reconcile")).toContain(
+    "kubernetes:batch/v1:Job nx-postgresql-cdc-init",
+  );
+});

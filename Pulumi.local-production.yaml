@@ -67,6 +67,8 @@ config:
         limits: { cpu: "1", memory: 512Mi }
   bana-data-layer:pgbouncer:
     replicas: 2
+    # Leaves two of postgresql.maxConnections to the watchdog.
+    otherDatabasesPoolSize: 4
     resources:
       requests: { cpu: 10m, memory: 48Mi }
       limits: { cpu: "1", memory: 256Mi }

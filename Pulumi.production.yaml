@@ -17,6 +17,8 @@ config:
     implementation: cloudnative-pg
   bana-data-layer:pgbouncer:
     replicas: 2
+    # Leaves two of postgresql.maxConnections to the watchdog.
+    otherDatabasesPoolSize: 4
   bana-data-layer:redis:
     replicasPerMaster: 2
     minReplicasToWrite: 1

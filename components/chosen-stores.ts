@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi } from "./cluster/api.ts";
 import { backupStore, type ServerName, type Settings } from "./settings/index.ts";
 import { clientsOf } from "./settings/clients.ts";
+import { rolePools } from "./settings/pooled-connections.ts";
 import { usesSearch } from "./settings/search.ts";
 import { captureUser, searchUser } from "./contract/names.ts";
 import type { KafkaStore, PostgresqlStore } from "./contract/stores.ts";
@@ -63,7 +64,11 @@ export function postgresqlStore(
       {
         settings: settings.postgresql,
         image: image(images.cloudNativePgPostgresql),
-        pooler: { settings: settings.pgbouncer, image: image(images.cloudNativePgPooler) },
+        pooler: {
+          settings: settings.pgbouncer,
+          rolePools: rolePools(settings),
+          image: image(images.cloudNativePgPooler),
+        },
         clientImage: image(images.postgresql),
         pythonImage: image(images.barmanCloudSidecar),
         pools,
@@ -82,7 +87,7 @@ export function postgresqlStore(
     {
       settings: settings.postgresql,
       image: image(images.postgresql),
-      pooler: { settings: settings.pgbouncer, image: image(images.pgbouncer) },
+      pooler: { settings: settings.pgbouncer, rolePools: rolePools(settings), image: image(images.pgbouncer) },
       pool: pools.stateful,
       volumeClaims,
       api,

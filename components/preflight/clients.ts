@@ -6,12 +6,15 @@ import type { ClusterApi, List } from "../cluster/api.ts";
 import { error, warning, type Finding } from "../cluster/finding.ts";
 import { isOfDataLayer, isOwnNamespace } from "../contract/names.ts";
 import { selects } from "../ownership/hand-made/comparison/selector.ts";
+import { clientsFillPools, tooFewConnections } from "./connections.ts";
 
 /** Whether the clients' namespaces are as the settings say, and what a client would get beside its declared rights. */
 export async function checkClients(cluster: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
   const foreign = Object.entries(settings.clients).filter(([, { namespace }]) => !isOwnNamespace(namespace));
   const findings = (await Promise.all(foreign.map(([name, client]) => checkNamespace(cluster, name, client)))).flat();
-  const warnings = [unenforcedRights, overlappingPrefixes, namesOfSchemas].flatMap((check) => check(settings));
+  const warnings = [unenforcedRights, overlappingPrefixes, namesOfSchemas, tooFewConnections, clientsFillPools].flatMap(
+    (check) => check(settings),
+  );
   return [...findings, ...warnings.map(warning)];
 }
 

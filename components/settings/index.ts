@@ -18,6 +18,7 @@ export type { OperatorsSettings } from "./operators.ts";
 export type { PodSettings } from "./pods.ts";
 export { poolerConnections } from "./pgbouncer.ts";
 export type { PgBouncerSettings } from "./pgbouncer.ts";
+export type { RolePools } from "./pooled-connections.ts";
 export { serverNames } from "./postgresql.ts";
 export type { PostgresqlBackupSettings } from "./postgresql-backup.ts";
 export type { PostgresqlSettings, ServerName } from "./postgresql.ts";

@@ -21,7 +21,7 @@ export const pgbouncer = z
     maxDatabaseConnections: count(1, 10_000).describe("`max_db_connections`").default(50),
     sessionPoolSize: count(1, 10_000)
       .describe(
-        "Server connections per pod for the session-mode database `nx_seller_core_session`. A client holds one until it disconnects",
+        "Server connections per pod and role for the session-mode database `nx_seller_core_session`. A client holds one until it disconnects",
       )
       .default(10),
     otherDatabasesPoolSize: count(1, 10_000)

@@ -11,6 +11,9 @@ import { searchConnections, usesSearch, type SearchSettings } from "./search.ts"
  */
 const usualConnections = 10;
 
+/** One for each pod of CloudNativePG's watchdog. */
+const watchdogConnections = 2;
+
 interface Sections {
   readonly postgresql: PostgresqlSettings;
   readonly pgbouncer: PgBouncerSettings;
@@ -18,9 +21,10 @@ interface Sections {
   readonly clients: ClientsSettings;
 }
 
-/** Otherwise PostgreSQL would refuse connections under load ("too many clients"), also those of operators. */
-export function poolersFitServer({ postgresql, pgbouncer, search, clients }: Sections, context: z.RefinementCtx): void {
-  const otherConnections = usualConnections + (usesSearch({ search }) ? searchConnections.all : 0);
+/** How many connections the primary must allow, and why. */
+export function connectionBudget({ postgresql, pgbouncer, search, clients }: Sections) {
+  const watchdog = postgresql.implementation === "cloudnative-pg" ? watchdogConnections : 0;
+  const otherConnections = usualConnections + watchdog + (usesSearch({ search }) ? searchConnections.all : 0);
   const roles = 1 + clientsOf(clients, "postgresql").length;
   const { application, superuser } = poolerConnections(pgbouncer, roles);
   const pools =
@@ -28,12 +32,49 @@ export function poolersFitServer({ postgresql, pgbouncer, search, clients }: Sec
       ? "pgbouncer.defaultPoolSize + reservePoolSize"
       : `${roles} pools for the applications and \`clients\`, up to pgbouncer.maxDatabaseConnections,`;
   const needed = pgbouncer.replicas * (application + superuser) + otherConnections;
-  if (needed <= postgresql.maxConnections) return;
   const pods = pgbouncer.replicas === 1 ? "the pooler's pod" : `each of ${pgbouncer.replicas} pooler pods`;
+  const reason = `${pods} can open ${application + superuser} (${pools} + sessionPoolSize + otherDatabasesPoolSize + ${superuser}), and other clients need ${otherConnections}`;
+  return { needed, watchdog, reason };
+}
+
+/** Otherwise PostgreSQL would refuse connections under load ("too many clients"), also those of operators. */
+export function poolersFitServer(sections: Sections, context: z.RefinementCtx): void {
+  const { needed, watchdog, reason } = connectionBudget(sections);
+  // Released stacks run without room for the watchdog, so preflight only warns of that.
+  if (needed - watchdog <= sections.postgresql.maxConnections) return;
   context.addIssue({
     code: "custom",
     path: ["postgresql", "maxConnections"],
-    message: `is below ${needed}: ${pods} can open ${application + superuser} (${pools} + sessionPoolSize + otherDatabasesPoolSize + ${superuser}), and other clients need ${otherConnections}`,
+    message: `is below ${needed}: ${reason}`,
     params: { suggestion: String(needed) },
   });
+}
+
+/** Server connections of one pooler pod to the application's database. */
+export interface RolePools extends Pick<PgBouncerSettings, "defaultPoolSize" | "reservePoolSize" | "sessionPoolSize"> {
+  /** In session mode, for all roles together. */
+  readonly allSessions: number;
+}
+
+/**
+ * The pools of each role, such that clients leave the application a fifth of its own; undefined without clients. CloudNativePG's poolers
+ * have one size for all roles, the application too, so there that holds for any one client and not for their sum.
+ */
+export function rolePools(sections: Sections): RolePools | undefined {
+  const { postgresql, pgbouncer } = sections;
+  const { defaultPoolSize, reservePoolSize, sessionPoolSize, maxDatabaseConnections, replicas } = pgbouncer;
+  const clients = clientsOf(sections.clients, "postgresql").length;
+  if (clients === 0) return undefined;
+  const sharing = postgresql.implementation === "cloudnative-pg" ? 1 : clients;
+  const share = (size: number, all: number) =>
+    Math.max(1, Math.min(size, Math.floor((all - Math.ceil(Math.min(size, all) / 5)) / sharing)));
+  const spare = Math.max(0, Math.floor((postgresql.maxConnections - connectionBudget(sections).needed) / replicas));
+  const allSessions = sessionPoolSize + Math.min(clients * sessionPoolSize, spare);
+  const pooled = share(defaultPoolSize + reservePoolSize, maxDatabaseConnections);
+  return {
+    defaultPoolSize: Math.min(defaultPoolSize, pooled),
+    reservePoolSize: Math.max(0, pooled - defaultPoolSize),
+    sessionPoolSize: share(sessionPoolSize, allSessions),
+    allSessions,
+  };
 }

@@ -1,4 +1,4 @@
-import { poolerConnections, type NodePool, type PgBouncerSettings } from "../../settings/index.ts";
+import { poolerConnections, type NodePool, type PgBouncerSettings, type RolePools } from "../../settings/index.ts";
 import { commonLabels } from "../../contract/names.ts";
 import { leavingLostNodes } from "../../kubernetes/pod.ts";
 import type { PoolerSpec } from "./api.ts";
@@ -15,39 +15,44 @@ export interface PoolerArgs {
   readonly cluster: string;
   readonly poolMode: "transaction" | "session";
   readonly settings: PgBouncerSettings;
+  /** @default there are no clients */
+  readonly rolePools?: RolePools | undefined;
   readonly image: string;
   readonly pool: NodePool;
   /** ConfigMap with the scripts. */
   readonly scripts: string;
 }
 
+type Sized = Pick<PoolerArgs, "poolMode" | "settings" | "rolePools">;
+
 /** Sizes of the pools: the operator's configuration has one pool for all databases. */
-function sizes(poolMode: PoolerArgs["poolMode"], settings: PgBouncerSettings) {
+function sizes({ poolMode, settings, rolePools }: Sized) {
+  const ofRole = rolePools ?? settings;
   const { sessionPoolSize } = settings;
   if (poolMode === "session") {
     return {
-      default_pool_size: sessionPoolSize,
+      default_pool_size: ofRole.sessionPoolSize,
       min_pool_size: 0,
       reserve_pool_size: 0,
-      max_db_connections: sessionPoolSize,
+      max_db_connections: rolePools?.allSessions ?? sessionPoolSize,
       max_user_connections: sessionPoolSize,
     };
   }
   return {
-    default_pool_size: settings.defaultPoolSize,
+    default_pool_size: ofRole.defaultPoolSize,
     min_pool_size: settings.minPoolSize,
-    reserve_pool_size: settings.reservePoolSize,
+    reserve_pool_size: ofRole.reservePoolSize,
     max_db_connections: settings.maxDatabaseConnections,
     // Over all databases, so that all pools together fit the server's max_connections.
     max_user_connections: poolerConnections(settings).application - sessionPoolSize,
   };
 }
 
-const parameters = ({ poolMode, settings }: PoolerArgs): Readonly<Record<string, string>> =>
+const parameters = ({ poolMode, settings, rolePools }: Sized): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries({
       max_client_conn: settings.maxClientConnections,
-      ...sizes(poolMode, settings),
+      ...sizes({ poolMode, settings, rolePools }),
       max_prepared_statements: 200,
       server_reset_query: "DISCARD ALL",
       server_reset_query_always: settings.resetSession ? 1 : 0,

@@ -2,7 +2,7 @@ import type * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
 import type { ClusterApi } from "../../cluster/api.ts";
-import type { NodePool, PgBouncerSettings, PostgresqlSettings } from "../../settings/index.ts";
+import type { NodePool, PgBouncerSettings, PostgresqlSettings, RolePools } from "../../settings/index.ts";
 import type { Connection } from "../../contract/connection.ts";
 import { serviceHost } from "../../contract/names.ts";
 import type { PostgresqlStore, SharedVariables } from "../../contract/stores.ts";
@@ -44,7 +44,11 @@ const reload = { "cnpg.io/reload": "true" };
 export interface PostgresqlOnCloudNativePgArgs {
   readonly settings: PostgresqlSettings;
   readonly image: string;
-  readonly pooler: { readonly settings: PgBouncerSettings; readonly image: string };
+  readonly pooler: {
+    readonly settings: PgBouncerSettings;
+    readonly rolePools?: RolePools | undefined;
+    readonly image: string;
+  };
   /** Image with the PostgreSQL clients, for the init Job. */
   readonly clientImage: string;
   /** Image with Python 3 and psycopg2, for the watchdog. */
@@ -252,11 +256,11 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
   #pooler(
     cluster: string,
     poolMode: "transaction" | "session",
-    { pooler: { settings, image }, pools }: PostgresqlOnCloudNativePgArgs,
+    { pooler: { settings, rolePools, image }, pools }: PostgresqlOnCloudNativePgArgs,
     dependsOn: readonly pulumi.Input<pulumi.Resource>[],
   ): pulumi.Resource {
     const name = poolersOf(cluster)[poolMode];
-    const common = { name, cluster, poolMode, settings, image, pool: pools.stateful };
+    const common = { name, cluster, poolMode, settings, rolePools, image, pool: pools.stateful };
     const made = operatorObject<PoolerSpec>("Pooler", name, poolerSpec({ ...common, scripts: scriptsName }), {
       parent: this,
       dependsOn: [...dependsOn],

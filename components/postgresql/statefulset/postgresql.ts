@@ -2,7 +2,7 @@ import type * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
 import type { ClusterApi } from "../../cluster/api.ts";
-import type { NodePool, PgBouncerSettings, PostgresqlSettings, ServerName } from "../../settings/index.ts";
+import type { NodePool, PgBouncerSettings, PostgresqlSettings, RolePools, ServerName } from "../../settings/index.ts";
 import type { Address } from "../../contract/address.ts";
 import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
 import type { PostgresqlStore, SharedVariables } from "../../contract/stores.ts";
@@ -63,7 +63,11 @@ const shared = path.join(import.meta.dirname, "..");
 export interface PostgresqlArgs {
   readonly settings: PostgresqlSettings;
   readonly image: string;
-  readonly pooler: { readonly settings: PgBouncerSettings; readonly image: string };
+  readonly pooler: {
+    readonly settings: PgBouncerSettings;
+    readonly rolePools?: RolePools | undefined;
+    readonly image: string;
+  };
   readonly pool: NodePool;
   readonly volumeClaims: VolumeClaims;
   readonly api: ClusterApi;

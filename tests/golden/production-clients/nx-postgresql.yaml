@@ -4,3 +4,7 @@ Cluster nx-persistent/nx-postgresql:
     other: "150"
   spec.postgresql.parameters.max_wal_size:
     other: 4GB
+Pooler nx-persistent/nx-postgresql-pooler-session:
+  spec.pgbouncer.parameters.default_pool_size:
+    production: "10"
+    other: "8"

@@ -5,6 +5,9 @@ import { readWarnings } from "../../../components/kubernetes/job-warnings.ts";
 import { flows } from "../../../components/network/flows.ts";
 import { foreignDnsPolicies, policiesFor } from "../../../components/network/policies.ts";
 import { findPasswords, usedPassword } from "../../../components/ownership/passwords.ts";
+import { clientsFillPools, tooFewConnections } from "../../../components/preflight/connections.ts";
+import { rolePools } from "../../../components/settings/pooled-connections.ts";
+import { stackSettings } from "../../../tools/pages/given-settings.ts";
 import { clusterAnswering, clusterWith } from "./cluster.ts";
 import { findings, matching, named, problemsWith, settingsWith } from "./preflight.ts";
 
@@ -162,4 +165,50 @@ test("a client is published once its own namespace has its Secret", async () => 
   expect(await findPublished(cluster, settingsWith({ clients: { a: { redis }, b: { redis } } }).clients)).toEqual([
     "a",
   ]);
+});
+
+describe("connections", () => {
+  function stack(name: string, count: number, pgbouncer = {}, postgresql = {}) {
+    const given = stackSettings(name) as Record<string, object>;
+    return settingsWith({
+      ...given,
+      pgbouncer: { ...given["pgbouncer"], ...pgbouncer },
+      postgresql: { ...given["postgresql"], ...postgresql },
+      clients: Object.fromEntries(
+        Array.from({ length: count }, (_, n) => [`c${n}`, { postgresql: { read: ["sale"] } }]),
+      ),
+    });
+  }
+
+  test("of the watchdog fit production, and a released stack without room for them only gets a warning", () => {
+    expect(tooFewConnections(stack("production", 0))).toEqual([]);
+    expect(tooFewConnections(stack("production", 0, { otherDatabasesPoolSize: 5 }))).toEqual(
+      matching(/watchdog.*maxConnections 102`/),
+    );
+  });
+
+  test("of a role are those of docs/pooling.md", () => {
+    const stacks = [
+      stack("staging", 1),
+      stack("staging", 4),
+      stack("production", 1, { maxDatabaseConnections: 25 }),
+      stack("production", 1, {}, { maxConnections: 170 }),
+    ];
+    expect(stacks.map((each) => Object.values({ ...rolePools(each) }).join(" "))).toEqual([
+      "20 5 10 20",
+      "11 0 7 30",
+      "20 0 8 10",
+      "20 5 10 20",
+    ]);
+    expect(stacks.flatMap(clientsFillPools)).toEqual([]);
+  });
+
+  test("that several clients could take on CloudNativePG get a warning, whose settings end it", () => {
+    expect(clientsFillPools(stack("production", 2, {}, { maxConnections: 150 }))).toEqual(
+      matching(/maxDatabaseConnections 75`.*maxConnections 240`/),
+    );
+    expect(clientsFillPools(stack("production", 2, { maxDatabaseConnections: 75 }, { maxConnections: 240 }))).toEqual(
+      [],
+    );
+  });
 });

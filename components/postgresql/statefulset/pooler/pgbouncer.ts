@@ -1,6 +1,6 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import type { NodePool, PgBouncerSettings } from "../../../settings/index.ts";
+import type { NodePool, PgBouncerSettings, RolePools } from "../../../settings/index.ts";
 import { connectionTo, credentialFor, type Connection } from "../../../contract/connection.ts";
 import type { SharedVariables } from "../../../contract/stores.ts";
 import { checksum, readFiles } from "../../../kubernetes/config-files.ts";
@@ -14,6 +14,8 @@ import { iniFile, pgbouncerPod, poolerCheck } from "./pods.ts";
 
 export interface PgBouncerArgs {
   readonly settings: PgBouncerSettings;
+  /** @default there are no clients */
+  readonly rolePools?: RolePools | undefined;
   readonly image: string;
   readonly pool: NodePool;
   /** Roles that the pooler knows without asking the server. */
@@ -44,7 +46,7 @@ export class PgBouncer extends pulumi.ComponentResource {
       "check.sh",
       "stop.sh",
     ]);
-    const files = { ...scripts, "pgbouncer.ini": iniFile(template, settings, metrics?.username) };
+    const files = { ...scripts, "pgbouncer.ini": iniFile(template, settings, metrics?.username, args.rolePools) };
     const config = configMap(pgbouncer.name, pgbouncer, files, own);
 
     const pod = pgbouncerPod({

@@ -1,4 +1,4 @@
-import { poolerConnections, type NodePool, type PgBouncerSettings } from "../../../settings/index.ts";
+import { poolerConnections, type NodePool, type PgBouncerSettings, type RolePools } from "../../../settings/index.ts";
 import { portName } from "../../../contract/endpoint.ts";
 import { fill } from "../../../kubernetes/config-files.ts";
 import { configFiles, inMemory, secretFiles, withFastEviction, type PodArgs } from "../../../kubernetes/pod.ts";
@@ -18,11 +18,22 @@ const listenPort = pgbouncer.ports.pgbouncer;
 const userlist = `${run}/userlist.txt`;
 const pidFile = `${run}/pgbouncer.pid`;
 
+/** A user's size replaces that of every database, in both modes. */
+const ownPool = ({ defaultPoolSize, sessionPoolSize, reservePoolSize, maxClientConnections }: PgBouncerSettings) =>
+  ` pool_size=${Math.max(defaultPoolSize, sessionPoolSize)} reserve_pool_size=${reservePoolSize} max_user_client_connections=${maxClientConnections}`;
+
 /**
  * Renders pgbouncer.ini.
  * @param metricsUser who may read the pooler's statistics
+ * @param rolePools with clients, those of all roles but the application
  */
-export function iniFile(template: string, settings: PgBouncerSettings, metricsUser?: string): string {
+export function iniFile(
+  template: string,
+  settings: PgBouncerSettings,
+  metricsUser?: string,
+  rolePools?: RolePools,
+): string {
+  const ofRole = rolePools ?? settings;
   const connections = poolerConnections(settings);
   const statistics =
     metricsUser === undefined ? "" : `\n; May read the statistics: SHOW.\nstats_users = ${metricsUser}\n`;
@@ -36,21 +47,24 @@ export function iniFile(template: string, settings: PgBouncerSettings, metricsUs
     userlist,
     applicationUser: roles.app,
     applicationConnections: connections.application,
+    applicationPool: rolePools ? ownPool(settings) : "",
     superuser: roles.superuser,
     superuserConnections: connections.superuser,
     maxClientConnections: settings.maxClientConnections,
-    defaultPoolSize: settings.defaultPoolSize,
+    defaultPoolSize: ofRole.defaultPoolSize,
     minPoolSize: settings.minPoolSize,
-    reservePoolSize: settings.reservePoolSize,
+    reservePoolSize: ofRole.reservePoolSize,
     maxDatabaseConnections: settings.maxDatabaseConnections,
-    sessionPoolSize: settings.sessionPoolSize,
+    sessionPoolSize: ofRole.sessionPoolSize,
+    allSessions: rolePools?.allSessions ?? settings.sessionPoolSize,
     otherDatabasesPoolSize: settings.otherDatabasesPoolSize,
     resetAlways: settings.resetSession ? 1 : 0,
     serverLifetime: settings.serverLifetime,
     idleTransactionTimeout: settings.idleTransactionTimeout,
     queryWaitTimeout: settings.queryWaitTimeout,
   });
-  return filled + statistics;
+  const perRole = rolePools ? `max_user_client_connections = ${Math.ceil(settings.maxClientConnections * 0.8)}\n` : "";
+  return filled + perRole + statistics;
 }
 
 /** Command in the pooler's container that prints what is wrong with it. */

@@ -1,0 +1,82 @@
+import { spawn, type ChildProcess } from "node:child_process";
+import { once } from "node:events";
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { cacheDirectory } from "../../../tools/launcher/cache-directory.ts";
+import { cached, type Inputs } from "../../../tools/local/artifacts/cache.ts";
+import { assemble, projectInputs } from "../../../tools/local/artifacts/rootfs.ts";
+import type { Image } from "../../../tools/local/images/image.ts";
+import type { CommandResult } from "./server.ts";
+
+type Texts = Readonly<Record<string, string>>;
+
+export interface Started {
+  readonly ended: Promise<CommandResult>;
+  readonly output: () => string;
+  readonly stop: () => Promise<CommandResult>;
+}
+
+/** Runs programs in an image of the embedded cluster, on this machine's network and with a /tmp of their own. */
+export class Container {
+  readonly #tmp = mkdtempSync(path.join(tmpdir(), "bana-container-"));
+  readonly #children = new Map<ChildProcess, Promise<unknown>>();
+  readonly #image: Image;
+  readonly #root: string;
+
+  private constructor(image: Image, root: string) {
+    [this.#image, this.#root] = [image, root];
+    chmodSync(this.#tmp, 0o1777);
+  }
+
+  static async of(image: Image): Promise<Container> {
+    const [{ filesystem, reference }, cacheDir] = [image, cacheDirectory()];
+    const log = { path: "/dev/null", note: () => undefined, progress: () => undefined };
+    const root = await cached({
+      cacheDir,
+      name: `root-${path.basename(reference).replace(":", "-")}`,
+      inputs: [filesystem, projectInputs(filesystem) ?? ""] as Inputs,
+      build: async (directory) => {
+        await assemble(log, cacheDir, directory, filesystem);
+        writeFileSync(path.join(directory, "etc/hosts"), "127.0.0.1 localhost\n");
+      },
+    });
+    return new Container(image, root);
+  }
+
+  /** Gives /tmp/FOLDER exactly these files. */
+  mount(folder: string, files: Texts): void {
+    rmSync(path.join(this.#tmp, folder), { recursive: true, force: true });
+    mkdirSync(path.join(this.#tmp, folder), { recursive: true });
+    for (const [name, text] of Object.entries(files)) writeFileSync(path.join(this.#tmp, folder, name), text);
+  }
+
+  start(argv: readonly string[], env: Texts = {}): Started {
+    const inside =
+      'hostname localhost; for folder in /dev /proc; do mount --rbind "$folder" "$1$folder"; done; mount --bind "$2" "$1/tmp"; ' +
+      'root=$1; shift 2; exec /usr/sbin/chroot --userspec="$0:$0" "$root" "$@"';
+    const uid = String(this.#image.filesystem.users?.[0]?.uid);
+    const child = spawn("unshare", ["--mount", "--uts", "sh", "-ec", inside, uid, this.#root, this.#tmp, ...argv], {
+      env: { ...this.#image.config.env, ...env },
+    });
+    let output = "";
+    for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += String(text)));
+    const ended = once(child, "close").then(() => ({ code: child.exitCode, output }));
+    this.#children.set(child, ended);
+    const stop = () => {
+      child.kill();
+      return ended;
+    };
+    return { ended, output: () => output, stop };
+  }
+
+  run(argv: readonly string[], env: Texts = {}): Promise<CommandResult> {
+    return this.start(argv, env).ended;
+  }
+
+  async remove(): Promise<void> {
+    for (const child of this.#children.keys()) child.kill("SIGKILL");
+    await Promise.all(this.#children.values());
+    rmSync(this.#tmp, { recursive: true });
+  }
+}

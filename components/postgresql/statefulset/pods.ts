@@ -181,7 +181,7 @@ export function primaryPod({ name, settings, image, pool, secrets, checksums }: 
       command: shell("start-primary.sh"),
       env: environment,
       ports: primary.ports,
-      mounts: folders.mounts,
+      mounts: { ...folders.mounts, superuser: `${credentials}/superuser`, app: `${credentials}/app` },
       startupProbe,
       readinessProbe,
       livenessProbe: probe(shell("alive.sh"), 20, 10, 3),

@@ -49,6 +49,7 @@ const scripts = [
   "init-replica.sh",
   "start-primary.sh",
   "start-replica.sh",
+  "adopt-passwords.sh",
   "alive.sh",
   "alive-replica.sh",
   "check.sh",

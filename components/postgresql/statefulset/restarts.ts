@@ -1,7 +1,15 @@
 import { checksum, type Files } from "../../kubernetes/config-files.ts";
 
 /** Read anew whenever they run, or only by a server whose role changes, which restarts it: a change needs no restart. */
-const withoutRestart = ["alive.sh", "alive-replica.sh", "check.sh", "primary-problems.sql", "stop.sh", "promote.sh"];
+const withoutRestart = [
+  "adopt-passwords.sh",
+  "alive.sh",
+  "alive-replica.sh",
+  "check.sh",
+  "primary-problems.sql",
+  "stop.sh",
+  "promote.sh",
+];
 
 /** What a server of the other role reads when it starts. */
 const ofOtherRole = {

@@ -173,10 +173,12 @@ ConfigMap nx-persistent/nx-postgresql-init (not in staging):
     name: nx-postgresql-init
     namespace: nx-persistent
 ConfigMap nx-persistent/nx-postgresql-scripts:
+  data.adopt-passwords.sh:
+    staging: components/postgresql/statefulset/adopt-passwords.sh e0b112978c66
   data.alive-replica.sh:
     staging: components/postgresql/statefulset/alive-replica.sh 27939a5d74f1
   data.alive.sh:
-    staging: components/postgresql/statefulset/alive.sh 26272bf74fb3
+    staging: components/postgresql/statefulset/alive.sh 8877485370d8
   data.bootstrap.sql:
     staging: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
   data.check.sh:

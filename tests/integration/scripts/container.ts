@@ -1,4 +1,4 @@
-import { spawn, type ChildProcess } from "node:child_process";
+import { spawn, spawnSync, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -58,7 +58,10 @@ export class Container {
     const uid = String(this.#image.filesystem.users?.[0]?.uid);
     const child = spawn("unshare", ["--mount", "--uts", "sh", "-ec", inside, uid, this.#root, this.#tmp, ...argv], {
       env: { ...this.#image.config.env, ...env },
+      detached: true,
     });
+    // As in a container, what the program leaves in the background ends with it.
+    child.on("exit", () => spawnSync("sh", ["-c", `kill -KILL -${child.pid}`]));
     let output = "";
     for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += String(text)));
     const ended = once(child, "close").then(() => ({ code: child.exitCode, output }));

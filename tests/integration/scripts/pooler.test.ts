@@ -1,6 +1,6 @@
 /** A real PgBouncer between clients and the primary. */
 import { afterEach, beforeEach, describe, expect, test } from "@jest/globals";
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import pg from "pg";
 import { readFiles } from "../../../components/kubernetes/config-files.ts";
@@ -15,7 +15,7 @@ import { settingsWith } from "../../unit/program/preflight.ts";
 import { Container } from "./container.ts";
 import { application, database, reconciledPrimary } from "./reconciled.ts";
 
-const { primary, apply } = reconciledPrimary(25500);
+const { pair, primary, apply } = reconciledPrimary(25500);
 const port = 25502;
 const folder = path.resolve(import.meta.dirname, "../../../components/postgresql/statefulset/pooler");
 const files = readFiles(folder, readdirSync(folder));
@@ -43,7 +43,7 @@ async function start(ini: string): Promise<void> {
   mountPasswords("first");
   const env = { CREDENTIALS: "/tmp/credentials", USERLIST: "/tmp/userlist.txt" };
   await pod.run(["sh", "/tmp/config/write-userlist.sh"], env);
-  pod.start(["pgbouncer", "/tmp/config/pgbouncer.ini"], env);
+  pod.start(["sh", "/tmp/config/start.sh", "pgbouncer", "/tmp/config/pgbouncer.ini"], env);
   await soon(() => connect(application));
 }
 
@@ -131,4 +131,18 @@ describe("the application gets connections beside", () => {
     await crowd(application, database, 25);
     await expect(connect("reports", "template1", "reports-1")).rejects.toThrow("a client may log in only to");
   });
+});
+
+test("a primary and a pooler that no update restarts follow their Secrets", async () => {
+  await start(onStatefulSets(settingsWith()));
+  expect(primary.script("alive.sh")).toEqual({ code: 0, output: "" });
+  pair.setPasswords("it's-next");
+  mountPasswords("it's-next");
+  expect(primary.script("alive.sh")).toEqual({ code: 0, output: "" });
+  for (const user of [application, "postgres"]) {
+    await soon(async () => (await connect(user, `${database}_session`, `${user}-it's-next`)).query("select"));
+    await expect(connect(user)).rejects.toThrow("authentication failed");
+  }
+  const recorded = primary.sql("select query from public.pg_stat_statements");
+  expect(readFileSync(path.join(primary.data, "log/server.log"), "utf8") + recorded).not.toContain("s-next");
 });

@@ -66,5 +66,5 @@ export function reconciledPrimary(port: number) {
     await pair.remove();
   });
 
-  return { primary, reconcile, apply, as };
+  return { pair, primary, reconcile, apply, as };
 }

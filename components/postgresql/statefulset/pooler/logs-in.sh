@@ -1,6 +1,6 @@
 #!/bin/sh
 # Succeeds if each role of the userlist can run a query through this pooler. A pod with rotated passwords becomes ready
-# only when the primary knows them too; until then the pods with the previous passwords keep serving.
+# only when the primary knows them too; until then the former pods keep serving.
 set -eu
 . "$(dirname "$0")/login.sh"
 

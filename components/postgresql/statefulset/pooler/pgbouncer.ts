@@ -41,6 +41,7 @@ export class PgBouncer extends pulumi.ComponentResource {
     const { "pgbouncer.ini": template, ...scripts } = readFiles(import.meta.dirname, [
       "pgbouncer.ini",
       "write-userlist.sh",
+      "start.sh",
       "login.sh",
       "logs-in.sh",
       "check.sh",

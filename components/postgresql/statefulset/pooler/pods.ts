@@ -122,7 +122,7 @@ export function pgbouncerPod({ settings, image, pool, secrets, checksums }: PgBo
     container: {
       ...common,
       name: "pgbouncer",
-      command: ["pgbouncer", `${config}/pgbouncer.ini`],
+      command: ["sh", `${config}/start.sh`, "pgbouncer", `${config}/pgbouncer.ini`],
       ports: pgbouncer.ports,
       // Checks the login at startup only: when the primary is down later, the pooler must keep its clients waiting.
       startupProbe: {

@@ -11,7 +11,7 @@ import { debezium } from "./debezium/endpoint.ts";
 import { connector } from "./debezium/pods.ts";
 import { Kafka } from "./kafka/statefulset/kafka.ts";
 import { StrimziKafka } from "./kafka/strimzi/kafka.ts";
-import { applicationUser, clientUser } from "./kafka/user.ts";
+import { applicationUser } from "./kafka/user.ts";
 import type { ExporterSettings } from "./kubernetes/exporter.ts";
 import { ImplementationMarker } from "./kubernetes/implementation-marker.ts";
 import type { VolumeClaims } from "./kubernetes/volume-claims.ts";
@@ -162,7 +162,8 @@ export function kafkaStore(
       volumeClaims,
       application,
       observed,
-      users: [capture, ...readers, ...clients.map(clientUser)],
+      users: [capture, ...readers],
+      clients,
       ...(exporters && { exporter: { settings: exporters, image: image(images.kafkaExporter) } }),
     },
     afterMarker,

@@ -1,6 +1,6 @@
 import type { V1NetworkPolicy } from "@kubernetes/client-node";
 import { clientsOf, type ClientSettings } from "../settings/clients.ts";
-import { removeCommand } from "../settings/commands.ts";
+import { removeCommand, setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
 import { error, warning, type Finding } from "../cluster/finding.ts";
@@ -20,10 +20,10 @@ export async function checkClients(cluster: ClusterApi, settings: Settings): Pro
 
 function unenforcedRights({ clients, kafka }: Settings): string[] {
   const ofKafka = clientsOf(clients, "kafka").map(({ name }) => `clients.${name}.kafka`);
-  if (kafka.implementation === "strimzi" || ofKafka.length === 0) return [];
+  if (kafka.implementation === "strimzi" || kafka.enforceClientRights || ofKafka.length === 0) return [];
   return [
     `${ofKafka.join(", ")}: Kafka on StatefulSets enforces no rights. Each login can read and write all topics, ` +
-      "including every change event, and change other users. Only kafka.implementation strimzi enforces the prefixes",
+      `including every change event, and change other users. Enforce the prefixes: ${setCommand("kafka.enforceClientRights", "true")}`,
   ];
 }
 

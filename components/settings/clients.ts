@@ -109,6 +109,7 @@ export const clientsOf = <Name extends Store>(all: ClientsSettings, store: Name)
   Object.entries(all).flatMap(([name, each]) => (each[store] ? [{ ...each, name, rights: each[store] }] : []));
 
 interface Sections {
+  readonly cluster: { readonly clientPorts: string };
   readonly clients: ClientsSettings;
   readonly kafka: KafkaSettings;
   readonly debezium: DebeziumSettings;
@@ -136,4 +137,17 @@ export function clientsFitStores({ clients, kafka, debezium, search }: Sections,
         refuse([name, "typesense", "write", index], "is in search.collections, which only the search workers write");
     });
   }
+}
+
+/** Whoever reaches the brokers' own port is Kafka's superuser. */
+export function rightsCannotBeBypassed({ clients, kafka, cluster }: Sections, context: z.RefinementCtx): void {
+  if (!kafka.enforceClientRights || kafka.implementation === "strimzi" || cluster.clientPorts !== "specified") return;
+  const inside = clientsOf(clients, "kafka").find(({ namespace }) => ["nx-backend", "nx-broker"].includes(namespace));
+  if (inside === undefined) return;
+  context.addIssue({
+    code: "custom",
+    path: ["cluster", "clientPorts"],
+    message: `opens Kafka's port 29092 to ${inside.namespace}, where clients.${inside.name} would bypass kafka.enforceClientRights without a password`,
+    params: { suggestion: "authenticated" },
+  });
 }

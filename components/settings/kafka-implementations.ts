@@ -14,7 +14,7 @@ export function kafkaFitsImplementation({ kafka, operators }: Given, context: z.
   else refuseSettingsOfStrimzi(kafka, context);
 }
 
-/** They would mislead: the StatefulSet has no authorization and its image decides on the version. */
+/** They would mislead: the StatefulSet restricts only `clients`, and its image decides on the version. */
 function refuseSettingsOfStrimzi({ strimzi, users }: KafkaSettings, context: z.core.$RefinementCtx): void {
   const { strimzi: defaults } = kafkaSchema.parse({});
   const changed = Object.entries(strimzi).filter(

@@ -121,6 +121,12 @@ export const kafka = z
         "Additional users by name. Each password is in the Secret `nx-kafka-user-NAME` in `nx-backend`. Removing a user revokes its login",
       )
       .default({}),
+    enforceClientRights: z
+      .boolean()
+      .describe(
+        "Restrict each of `clients` to its prefixes with `statefulset`, as `strimzi` always does. Other logins keep all rights. A change restarts the brokers",
+      )
+      .default(false),
     topics: z
       .record(topicName, topic)
       .describe("Topics by name. The program creates and updates topics, but never deletes them")

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { clients, clientsFitStores } from "./clients.ts";
+import { clients, clientsFitStores, rightsCannotBeBypassed } from "./clients.ts";
 import { cluster } from "./cluster.ts";
 import { debezium } from "./debezium.ts";
 import { aliasFitsEncryption, withEncryptionOfAlias } from "./encryption.ts";
@@ -48,6 +48,7 @@ export const settingsSchema = z
   .superRefine(kafkaFitsImplementation)
   .superRefine(searchFitsCapture)
   .superRefine(clientsFitStores)
+  .superRefine(rightsCannotBeBypassed)
   .superRefine(aliasFitsEncryption)
   .overwrite(withEncryptionOfAlias);
 

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import type { ClientOf } from "../../settings/clients.ts";
 import type { KafkaSettings, NodePool } from "../../settings/index.ts";
 import { minInSyncReplicas } from "../../settings/kafka.ts";
 import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
@@ -14,10 +15,13 @@ import { observedObject, readyPods } from "../../update/observed.ts";
 import type { ObservedObjects } from "../../update/repairs.ts";
 import { logVolumes } from "../retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
-import { KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
+import { clientUser, KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
+import { aclFiles } from "./acls.ts";
 import { kafka } from "./endpoint.ts";
 import { exportKafka, type KafkaExporterArgs } from "./exporter.ts";
 import {
+  aclsJob,
+  aclsPod,
   bootstrapServers,
   brokerPod,
   clusterCheck,
@@ -46,6 +50,7 @@ export interface KafkaArgs {
   readonly application: string;
   /** Users in addition to `application` and those of the settings. */
   readonly users: readonly KafkaUserArgs[];
+  readonly clients: readonly ClientOf<"kafka">[];
   readonly observed: ObservedObjects;
   /** @default no metrics */
   readonly exporter?: KafkaExporterArgs;
@@ -77,13 +82,18 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     const createUser = (user: KafkaUserArgs) =>
       new KafkaUser({ ...user, bootstrapServers: this.bootstrapServers }, own);
     this.application = createUser({ username: args.application, namespace, passwordVersion });
-    this.#users = [this.application, ...[...args.users, ...declared].map(createUser)];
+    this.#users = [this.application, ...[...args.users, ...args.clients.map(clientUser), ...declared].map(createUser)];
 
     const ofBrokers = {
       ...readFiles(import.meta.dirname, brokerFiles),
       "server.properties": commonProperties(settings),
     };
     const others = readFiles(import.meta.dirname, otherFiles);
+    const logins = this.#users.map(({ username }) => username);
+    const acls = settings.enforceClientRights && {
+      ...readFiles(import.meta.dirname, ["acls.sh"]),
+      ...aclFiles(logins, args.clients),
+    };
     // Every volume is marked with it when it is formatted. The keepers have the ID and the users of a layer that was taken over.
     const id = new random.RandomUuid(`${name}-cluster-id`, {}, { ...own, ignoreChanges: ["keepers"] });
     const clusterId = pulumi
@@ -91,7 +101,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
       .apply(([kept, made]) => kept?.["cluster-id"] ?? kafkaUuid(made));
     // A key without a value is left out.
     const otherUsers = id.keepers.apply((kept) => kept?.["other-users"]) as pulumi.Output<string>;
-    const data = { ...ofBrokers, ...others, "cluster-id": clusterId, "other-users": otherUsers };
+    const data = { ...ofBrokers, ...others, ...acls, "cluster-id": clusterId, "other-users": otherUsers };
     // A state that took a layer over with version 0.2.0 has them only here.
     const unchanging = { ...own, ignoreChanges: ['data["cluster-id"]', 'data["other-users"]'] };
     const config = configMap(kafka.name, kafka, data, unchanging);
@@ -131,6 +141,10 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     // The users' Secrets have new passwords at once. An update that fails during the brokers' rollout would never start the Job.
     const before = this.#isRotation(args).apply((isRotation): pulumi.Resource => (isRotation ? config : brokers));
     this.usersReady = this.#usersJob(args, others, [config, before]);
+    if (acls) {
+      const pod = aclsPod({ settings, image, pool: pools.default, checksums: { files: checksum(acls) } });
+      this.usersReady = initJob(aclsJob, { namespace, pod }, { ...own, dependsOn: [config, brokers, this.usersReady] });
+    }
     if (Object.keys(settings.topics).length > 0) this.#topicsJob(args, others, [config, brokers]);
     // It ends if no broker answers.
     if (args.exporter) exportKafka(args.exporter, hosts(settings.brokers, "internal"), { ...own, dependsOn: brokers });

@@ -10,10 +10,12 @@ import { configFiles, inMemory, scratch, secretFiles } from "../../kubernetes/po
 import type { EnvironmentValue, JobPodArgs, PodArgs } from "../../kubernetes/pod.ts";
 import { podHosts } from "../../kubernetes/stateful-set.ts";
 import { brokerNumbers } from "../broker-numbers.ts";
+import { authorizer } from "./acls.ts";
 import { kafka, kafkaInit } from "./endpoint.ts";
 
 export const jaas = { secret: `${kafka.name}-jaas`, file: "kafka_server_jaas.conf" } as const;
 export const usersJob = `${kafka.name}-scram-init`;
+export const aclsJob = `${kafka.name}-acls`;
 export const topicsJob = `${kafka.name}-topics`;
 
 /** The first brokers are also controllers. Their number is fixed: the static quorum of voters cannot change. */
@@ -63,7 +65,7 @@ export const commonProperties = (settings: KafkaSettings): string =>
       .join(","),
     data,
     ...brokerNumbers(settings),
-  }) + asProperties(settings.config);
+  }) + asProperties({ ...settings.config, ...(settings.enforceClientRights && authorizer) });
 
 /** The declared topics in the files that topics.sh reads. */
 export function topicFiles(topics: KafkaSettings["topics"]): Files {
@@ -252,6 +254,9 @@ function toolPod(
 /** The pod of the Job that sets users' passwords. The Secret with the Job's name has one key per user. */
 export const usersPod = (args: ToolPodArgs): JobPodArgs =>
   toolPod(args, "users.sh", { credentials: secretFiles(usersJob) }, { credentials }, { CREDENTIALS: credentials });
+
+/** The pod of the Job that applies the ACLs. */
+export const aclsPod = (args: ToolPodArgs): JobPodArgs => toolPod(args, "acls.sh", {}, {}, {});
 
 /** The pod of the Job that creates and changes topics. */
 export const topicsPod = (args: ToolPodArgs): JobPodArgs =>

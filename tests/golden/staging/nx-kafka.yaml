@@ -1,7 +1,7 @@
 ConfigMap nx-broker/nx-kafka:
   apiVersion: v1
   data:
-    check.sh: components/kafka/statefulset/check.sh 1f36527f3a8f
+    check.sh: components/kafka/statefulset/check.sh 7eb9070ccaa6
     cluster-id: AAAAAAAAQACAAAAAAAAAAA
     init.sh: components/kafka/statefulset/init.sh 9c95bf4f06f9
     log4j2.yaml: components/kafka/statefulset/log4j2.yaml 2e43c874fa2f

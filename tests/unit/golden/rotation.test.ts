@@ -24,7 +24,7 @@ beforeAll(async () => {
     });
     return { ...actual, prepareDataLayer };
   });
-  plan = await planOf("staging", { clients: someClients });
+  plan = await planOf("staging", { clients: someClients, kafka: { enforceClientRights: true } });
 });
 
 function workloadsBefore(resource: string): string[] {
@@ -53,4 +53,8 @@ test("the clients' rights still wait for the Jobs that grant on the same tables"
   expect(workloadsBefore("kubernetes:batch/v1:Job nx-postgresql-reconcile")).toContain(
     "kubernetes:batch/v1:Job nx-postgresql-cdc-init",
   );
+});
+
+test("Kafka's ACLs wait until all brokers have the authorizer", () => {
+  expect(workloadsBefore("kubernetes:batch/v1:Job nx-kafka-acls")).toContain("kubernetes:apps/v1:StatefulSet nx-kafka");
 });

@@ -32,6 +32,10 @@ test.each<[object, RegExp]>([
     { ...reports({ kafka: { read: ["a"] } }), kafka: { users: { reports: {} } } },
     /same login as kafka\.users\.reports/,
   ],
+  [
+    { ...reports({ kafka: { read: ["a"] } }), kafka: { enforceClientRights: true } },
+    /29092.*clientPorts authenticated`/,
+  ],
   [reports({ typesense: { search: [".*"] } }), /is not a name/],
   [reports({ typesense: { write: ["nx_search_state"] } }), /has the word `nx_`/],
   [reports({ typesense: { search: ["a"], write: ["b"] } }), /cannot go with `write`/],
@@ -211,4 +215,10 @@ describe("connections", () => {
       [],
     );
   });
+});
+
+test("Kafka's warning names the setting that ends it", async () => {
+  const settings = reports({ kafka: { read: ["a"] }, namespace: "nx-app", podLabels });
+  expect(await findings({ settings })).toEqual(matching(/enforces no rights.*kafka.enforceClientRights true`/));
+  expect(await findings({ settings: { ...settings, kafka: { enforceClientRights: true } } })).toEqual([]);
 });

@@ -1,0 +1,87 @@
+import { expect } from "@jest/globals";
+import { readdirSync } from "node:fs";
+import path from "node:path";
+import { commonProperties } from "../../../components/kafka/statefulset/pods.ts";
+import { readFiles, type Files } from "../../../components/kubernetes/config-files.ts";
+import type { KafkaSettings } from "../../../components/settings/index.ts";
+import { eventually } from "../../e2e/support/eventually.ts";
+import type { Container, Started } from "./container.ts";
+
+const folder = path.resolve(import.meta.dirname, "../../../components/kafka/statefulset");
+const scripts = readFiles(folder, readdirSync(folder));
+const nodes = [0, 1, 2];
+const listeners = ["INTERNAL", "CLIENT", "CONTROLLER"] as const;
+
+/** Three brokers on this machine, with the StatefulSet's properties and scripts. */
+export class Brokers {
+  readonly pod: Container;
+  readonly #port: number;
+  readonly #running: Started[] = [];
+
+  /** @param port the first of nine */
+  constructor(pod: Container, port: number) {
+    [this.pod, this.#port] = [pod, port];
+    pod.mount("scripts", scripts);
+  }
+
+  addresses(listener: (typeof listeners)[number]): string[] {
+    return nodes.map((node) => `127.0.0.1:${this.#port + 3 * node + listeners.indexOf(listener)}`);
+  }
+
+  /** Starts them with these logins, whose passwords are their names. */
+  async start(settings: KafkaSettings, logins: readonly string[]): Promise<void> {
+    await Promise.all(nodes.map((node) => this.#start(node, settings)));
+    this.pod.mount("credentials", Object.fromEntries(logins.map((login) => [login, login])));
+    expect(await this.script("users.sh")).toMatchObject({ code: 0 });
+  }
+
+  /** Restarts one at a time, each when the others are in sync. */
+  async roll(settings: KafkaSettings): Promise<void> {
+    for (const node of nodes.toReversed()) {
+      await this.#running[node]?.stop();
+      await this.#start(node, settings);
+      await eventually(async () => expect(await this.script("check.sh")).toEqual({ code: 0, output: "" }), {
+        timeout: 180,
+      });
+    }
+  }
+
+  /** @param files further ones of the ConfigMap */
+  script(name: string, files: Files = {}) {
+    this.pod.mount("job", { ...scripts, ...files });
+    return this.pod.run([name === "check.sh" ? "bash" : "sh", `/tmp/job/${name}`], {
+      ...{ SCRIPTS: "/tmp/job", CREDENTIALS: "/tmp/credentials", PRIVATE: "/tmp", KAFKA_HOME: "/opt/kafka" },
+      ...{ POD_NAME: "nx-kafka-0", MIN_IN_SYNC: "2", INTERNAL_PORT: String(this.#port) },
+      BOOTSTRAP: this.addresses("INTERNAL").join(),
+    });
+  }
+
+  /** Starts one of Kafka's tools: "topics --list". */
+  tool(line: string, listener: "INTERNAL" | "CLIENT" = "INTERNAL"): Started {
+    const [name, ...args] = line.split(" ");
+    return this.pod.start([
+      `/opt/kafka/bin/kafka-${name}.sh`,
+      "--bootstrap-server",
+      this.addresses(listener).join(),
+      ...args,
+    ]);
+  }
+
+  async #start(node: number, settings: KafkaSettings): Promise<void> {
+    const own = listeners.map((name) => `${name}://${this.addresses(name)[node]}`);
+    const voters = this.addresses("CONTROLLER").map((address, id) => `${id}@${address}`);
+    const lines = [`node.id=${node}`, "process.roles=broker,controller", `log.dirs=/tmp/data-${node}`];
+    lines.push(`listeners=${own.join()}`, `controller.quorum.voters=${voters.join()}`);
+    this.pod.mount(`node-${node}`, { properties: commonProperties(settings) + lines.join("\n") });
+    const command =
+      'cd /opt/kafka/bin; ./kafka-storage.sh format --ignore-formatted --cluster-id=testtesttesttesttest0A --config "$0"; ' +
+      'exec ./kafka-server-start.sh "$0"';
+    const broker = this.pod.start(["sh", "-ec", command, `/tmp/node-${node}/properties`], {
+      KAFKA_OPTS: "-Djava.security.auth.login.config=/tmp/scripts/kafka_server_jaas.conf",
+      KAFKA_LOG4J_OPTS: "-Dlog4j2.configurationFile=/tmp/scripts/log4j2.yaml",
+      ...{ KAFKA_HEAP_OPTS: "-Xmx384m", EXTRA_ARGS: "-name kafkaServer", LOG_DIR: "/tmp" },
+    });
+    this.#running[node] = broker;
+    await eventually(() => expect(broker.output()).toContain("Kafka Server started"), { timeout: 240 });
+  }
+}

@@ -124,9 +124,9 @@ export class DataLayer extends pulumi.ComponentResource {
     // No pod starts before the network policies, or without its account.
     const afterNetwork = { ...own, dependsOn: [namespaces, ...network.policies, ...accounts] };
     const operators = new Operators("operators", { manifests: args.manifests, settings, image, api }, afterNetwork);
-    const trials = [postgresqlTrial(settings), redisTrial(settings), kafkaTrial(settings)]
+    const trials = [postgresqlTrial(settings, observed), redisTrial(settings), kafkaTrial(settings)]
       .filter((trial) => trial !== undefined)
-      .map((trial) => new ServerTrial({ ...trial, image: image(trial.image) }, pools.default, afterNetwork));
+      .map((trial) => new ServerTrial({ ...trial, image: image(trial.image) }, pools.default, api, afterNetwork));
     const afterTrials = { ...own, dependsOn: [...afterNetwork.dependsOn, ...trials] };
 
     const volumeClaims = new VolumeClaims({ storageClass, protect });

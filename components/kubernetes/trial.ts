@@ -4,9 +4,11 @@
  */
 import * as pulumi from "@pulumi/pulumi";
 import type { NodePool } from "../settings/index.ts";
+import type { ClusterApi } from "../cluster/api.ts";
 import type { Namespace } from "../contract/names.ts";
 import { checksum, type Files } from "./config-files.ts";
 import { initJob } from "./init-job.ts";
+import { repeatWarnings } from "./job-warnings.ts";
 import { configMap } from "./objects.ts";
 import { configFiles, scratch, type InitContainerArgs } from "./pod.ts";
 
@@ -21,7 +23,7 @@ export interface TrialArgs extends Pick<InitContainerArgs, "image" | "args" | "e
 
 /** Created when the program has accepted everything. */
 export class ServerTrial extends pulumi.ComponentResource {
-  constructor(args: TrialArgs, pool: NodePool, opts: pulumi.ComponentResourceOptions) {
+  constructor(args: TrialArgs, pool: NodePool, api: ClusterApi, opts: pulumi.ComponentResourceOptions) {
     const { name, namespace, uid, memoryLimit, files, ...container } = args;
     super("bana:data:ServerTrial", name, {}, opts);
     const scripts = configMap(name, { namespace }, files, { parent: this });
@@ -42,7 +44,11 @@ export class ServerTrial extends pulumi.ComponentResource {
         resources: { requests: { cpu: "50m", memory: "64Mi" }, limits: { cpu: "1", memory: memoryLimit } },
       },
     };
-    initJob(name, { namespace, pod, retries: 0 }, { parent: this, dependsOn: [scripts] });
+    initJob(
+      name,
+      { namespace, pod, retries: 0 },
+      { parent: this, dependsOn: [scripts], hooks: repeatWarnings(name, api) },
+    );
     this.registerOutputs();
   }
 }

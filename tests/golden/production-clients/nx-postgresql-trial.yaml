@@ -1,7 +1,8 @@
 ConfigMap nx-persistent/nx-postgresql-trial (not in production):
   apiVersion: v1
   data:
-    trial.sh: components/postgresql/trial.sh 524d3ebb15d7
+    trial.sh: components/postgresql/trial.sh 9055c9f399f0
+    trial.sql: components/postgresql/trial.sql c18696ad1037
   kind: ConfigMap
   metadata:
     labels:
@@ -25,7 +26,7 @@ Job nx-persistent/nx-postgresql-trial (not in production):
     template:
       metadata:
         annotations:
-          checksum/files: 524d3ebb15d732483a6c9cea3301f50ff27f782fba91ecf1ec4767a9ef23fd40
+          checksum/files: cbd1a8493bd2cd47f401ac4a8da307abbca23df96e743075bf13ca35f5635ec3
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: nx-postgresql-trial
@@ -74,6 +75,10 @@ Job nx-persistent/nx-postgresql-trial (not in production):
             env:
               - name: EXTENSIONS
                 value: vector
+              - name: NAMES
+                value: max_wal_size lock_timeout
+              - name: DEPLOYED
+                value: ""
             image: ghcr.io/cloudnative-pg/postgresql:17.11-standard-trixie
             name: trial
             resources:

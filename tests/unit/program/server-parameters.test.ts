@@ -1,8 +1,10 @@
 import { describe, expect, test } from "@jest/globals";
 import { commonProperties } from "../../../components/kafka/statefulset/pods.ts";
 import { primaryArguments, replicaArguments } from "../../../components/postgresql/statefulset/pods.ts";
+import { postgresqlTrial } from "../../../components/postgresql/trial.ts";
 import { serverArguments } from "../../../components/redis/pods.ts";
 import { describeRestart } from "../../../components/update/restarts.ts";
+import { stackSettings } from "../../../tools/pages/given-settings.ts";
 import { findings, matching, problemsWith, settingsWith } from "./preflight.ts";
 
 const maps = {
@@ -129,4 +131,20 @@ test.each<[object, object, string | undefined]>([
     spec: { postgresql: { parameters: parameters as Record<string, string> } },
   });
   expect(describeRestart(cluster(before), cluster(after))).toBe(text && `Cluster one ${text}`);
+});
+
+test("the trial knows what CloudNativePG has deployed, and stays the same once its own values are", () => {
+  const parameters = { "pgaudit.log": "dll", jit: "off" };
+  const settings = settingsWith({
+    ...stackSettings("production"),
+    postgresql: { implementation: "cloudnative-pg", parameters },
+  });
+  const cluster = (jit: string) => [
+    { metadata: { name: "nx-postgresql" }, spec: { instances: 3, postgresql: { parameters: { ...parameters, jit } } } },
+  ];
+  const first = postgresqlTrial(settings, { Cluster: cluster("on") });
+  expect(first?.env).toMatchObject({ DEPLOYED: "pgaudit.log" });
+  const containers = [{ args: first?.args ?? [], env: [{ name: "DEPLOYED", value: "pgaudit.log" }] }];
+  const Job = [{ metadata: { name: "nx-postgresql-trial" }, spec: { template: { spec: { containers } } } }];
+  expect(postgresqlTrial(settings, { Cluster: cluster("off"), Job })).toEqual(first);
 });

@@ -124,6 +124,7 @@ export const connectorConfig = (
     "max.batch.size": String(batch),
     "topic.creation.default.replication.factor": "3",
     "topic.creation.default.partitions": String(settings.topicPartitions),
+    "topic.creation.default.compression.type": "producer",
     ...(settings.badEvents === "skip" && skipBadEvents),
     // By default Debezium waits up to 500 ms for the log, and again for its own queue.
     ...(isUrgent && { "poll.interval.ms": "50", "producer.override.linger.ms": "50" }),

@@ -8,13 +8,18 @@ import { isOfDataLayer, isOwnNamespace } from "../contract/names.ts";
 import { selects } from "../ownership/hand-made/comparison/selector.ts";
 import { clientsFillPools, tooFewConnections } from "./connections.ts";
 
-/** Whether the clients' namespaces are as the settings say, and what a client would get beside its declared rights. */
+/** Whether the clients' namespaces are as the settings say, and what else would surprise the stores' users. */
 export async function checkClients(cluster: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
   const foreign = Object.entries(settings.clients).filter(([, { namespace }]) => !isOwnNamespace(namespace));
   const findings = (await Promise.all(foreign.map(([name, client]) => checkNamespace(cluster, name, client)))).flat();
-  const warnings = [unenforcedRights, overlappingPrefixes, namesOfSchemas, tooFewConnections, clientsFillPools].flatMap(
-    (check) => check(settings),
-  );
+  const warnings = [
+    unenforcedRights,
+    unreadableCodec,
+    overlappingPrefixes,
+    namesOfSchemas,
+    tooFewConnections,
+    clientsFillPools,
+  ].flatMap((check) => check(settings));
   return [...findings, ...warnings.map(warning)];
 }
 
@@ -24,6 +29,16 @@ function unenforcedRights({ clients, kafka }: Settings): string[] {
   return [
     `${ofKafka.join(", ")}: Kafka on StatefulSets enforces no rights. Each login can read and write all topics, ` +
       `including every change event, and change other users. Enforce the prefixes: ${setCommand("kafka.enforceClientRights", "true")}`,
+  ];
+}
+
+function unreadableCodec({ kafka }: Settings): string[] {
+  const codec = kafka.config["compression.type"]?.trim() ?? "";
+  if (!["snappy", "lz4", "zstd"].includes(codec)) return [];
+  return [
+    `kafka.config: with compression.type ${codec}, KafkaJS consumers crash unless they register that codec. It applies to each topic ` +
+      "without a compression.type of its own, also to those of change events that an earlier release has created. " +
+      `To keep the producers' codecs: ${removeCommand(["kafka", "config", "compression.type"])}`,
   ];
 }
 

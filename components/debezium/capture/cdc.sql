@@ -36,6 +36,9 @@ alter role :"cdc_user" login replication connection limit -1 valid until 'infini
 -- While a replica is away, PostgreSQL would warn of its inactive slot at every commit, in its log and to Debezium.
 alter role :"cdc_user" set log_min_messages = error;
 alter role :"cdc_user" set client_min_messages = error;
+-- Debezium parses values as text, and misreads other formats. Its driver sets DateStyle, extra_float_digits and the encoding itself.
+alter role :"cdc_user" set intervalstyle = postgres;
+alter role :"cdc_user" set lc_monetary = 'C';
 
 -- The heartbeat lets the slot advance while only other databases and tables are written to; signals request snapshots.
 create schema if not exists debezium;

@@ -8,13 +8,16 @@ import type { Snapshot } from "./snapshot.ts";
 
 type Settings = Readonly<Record<string, string>>;
 
+/** PostgreSQL's defaults, whatever the server has: other values round numbers, change names and arrays, or leave rows out. */
+const exact = { extra_float_digits: "1", quote_all_identifiers: "off", array_nulls: "on", gin_fuzzy_search_limit: "0" };
+
 /** How to connect to the primary, with settings of the session. */
 export function connection(
   { host, port, database }: Config["postgresql"],
   { username, password }: Login,
   settings: Settings,
 ): pg.ClientConfig {
-  const options = Object.entries(settings).map(([name, value]) => `-c ${name}=${value}`);
+  const options = Object.entries({ ...exact, ...settings }).map(([name, value]) => `-c ${name}=${value}`);
   const session = { application_name: "nx-search-worker", options: options.join(" ") };
   return { host, port, database, user: username, password, keepAlive: true, ...session };
 }

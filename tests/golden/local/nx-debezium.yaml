@@ -33,7 +33,8 @@ ConfigMap nx-search/nx-debezium:
         "max.queue.size": "8192",
         "max.batch.size": "2048",
         "topic.creation.default.replication.factor": "3",
-        "topic.creation.default.partitions": "3"
+        "topic.creation.default.partitions": "3",
+        "topic.creation.default.compression.type": "producer"
       }
     other: |
       {
@@ -68,7 +69,8 @@ ConfigMap nx-search/nx-debezium:
         "max.queue.size": "8192",
         "max.batch.size": "2048",
         "topic.creation.default.replication.factor": "3",
-        "topic.creation.default.partitions": "3"
+        "topic.creation.default.partitions": "3",
+        "topic.creation.default.compression.type": "producer"
       }
 Deployment nx-search/nx-debezium:
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
@@ -98,8 +100,8 @@ Job nx-persistent/nx-postgresql-cdc-init:
       node.kubernetes.io/pool: default
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    staging: 464f7721ddfa142d382345172d1d7af2ef43e89ceb0a0be75882a4409b2045fe
-    other: 6f24ed4cadcddf5529fc6f65dfced47f8424c54f72658afae30dbe23929e3fa7
+    staging: 19e9fdc5267299e73f63282191a484f131e9f3a498a30982f6bad52b51d97950
+    other: 8af36812a00f0aaec33d0014d31b6c832a59d51991046a20b279d4487cbde0bf
   spec.template.spec.containers[register].image:
     staging: debezium/connect:3.0.0.Final
     other: local.bana/maven-debezium-connect:3.0

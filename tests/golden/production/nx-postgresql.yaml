@@ -174,7 +174,7 @@ ConfigMap nx-persistent/nx-postgresql-init (not in staging):
     namespace: nx-persistent
 ConfigMap nx-persistent/nx-postgresql-scripts:
   data.adopt-passwords.sh:
-    staging: components/postgresql/statefulset/adopt-passwords.sh e0b112978c66
+    staging: components/postgresql/statefulset/adopt-passwords.sh a79898588820
   data.alive-replica.sh:
     staging: components/postgresql/statefulset/alive-replica.sh 27939a5d74f1
   data.alive.sh:

@@ -1,7 +1,7 @@
 ConfigMap nx-persistent/nx-postgresql-cdc-init:
   apiVersion: v1
   data:
-    cdc.sql: components/debezium/capture/cdc.sql 21a6ed47a925
+    cdc.sql: components/debezium/capture/cdc.sql a6895bdb0193
     declaration.sql: components/debezium/capture/declaration.sql 7a440e53723c
     freshness.sql: components/debezium/capture/freshness.sql 24f163141f1e
     heartbeat.sql: components/debezium/capture/heartbeat.sql ddba1150e20e
@@ -134,7 +134,8 @@ ConfigMap nx-search/nx-debezium:
         "max.queue.size": "8192",
         "max.batch.size": "2048",
         "topic.creation.default.replication.factor": "3",
-        "topic.creation.default.partitions": "3"
+        "topic.creation.default.partitions": "3",
+        "topic.creation.default.compression.type": "producer"
       }
     health.sh: components/debezium/health.sh 870ed83095d8
     log4j.properties: components/debezium/log4j.properties dd072d478879
@@ -342,7 +343,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: e34f3b0d87f3bcb81bcee936ed20c4130843c80023763ad48caa5ba23c24a134
+          checksum/files: 6311c18d40577d56538e61518662e8034445a1804fc12d4ddc6044f84689c676
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -440,7 +441,7 @@ Job nx-search/nx-debezium-init:
     template:
       metadata:
         annotations:
-          checksum/connector: 464f7721ddfa142d382345172d1d7af2ef43e89ceb0a0be75882a4409b2045fe
+          checksum/connector: 19e9fdc5267299e73f63282191a484f131e9f3a498a30982f6bad52b51d97950
           checksum/script: 1d70661cd1381bdf525b1d9330e7e93a06f8d8b76bd660c8310a2fc466b6822c
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -110,6 +110,12 @@ test("eviction of keys with a time to live gets a warning", async () => {
   expect(found).toEqual(matching(/^warning: .*locks of BullMQ/));
 });
 
+test("a broker's codec that KafkaJS lacks gets a warning", async () => {
+  const found = (codec: string) => findings({ settings: maps.kafka({ "compression.type": codec }) });
+  expect(await found("lz4")).toEqual(matching(/^warning: .*KafkaJS/));
+  expect(await found("gzip")).toEqual([]);
+});
+
 test("a CPU limit keeps its default, or is none; no other amount is", () => {
   const limits = (given: object) => ({ redis: { resources: { limits: given, requests: { cpu: "1" } } } });
   expect(settingsWith(limits({})).redis.resources.limits).toStrictEqual({ cpu: "1", memory: "512Mi" });

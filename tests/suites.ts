@@ -21,6 +21,7 @@ const production = (...files: readonly string[]) => files.map((file) => `product
 
 const ofClients = [
   "components/clients.ts",
+  "components/kafka/statefulset/acls.sh",
   "components/postgresql/reconcile",
   "components/redis/logins",
   "components/typesense/keys",

@@ -1,9 +1,10 @@
 /** A data layer of a released version comes over as docs/upgrade.md says, with plain Pulumi and the kubeconfigs that users have. */
 import { rmSync } from "node:fs";
+import { ApplicationPod } from "./support/application-pod.ts";
 import { missing, none, removeApplication, startApplication, startWriting, written } from "./support/application.ts";
 import { get, kubectl, type Named } from "./support/kubernetes.ts";
 import { anotherCluster, tunnelTo } from "./support/other-addresses.ts";
-import { primary, replica } from "./support/postgresql.ts";
+import { primary, replica, sql } from "./support/postgresql.ts";
 import { session } from "./support/session.ts";
 import { User } from "./support/user.ts";
 
@@ -15,6 +16,25 @@ if (!releases.some((each) => each === released)) {
 }
 
 let user: User;
+
+const hasClients = !["40dec98", "13e2e95", "f1e2291"].includes(released);
+const client = new ApplicationPod("reports", "client-rights.mjs", {
+  namespace: "nx-backend",
+  secret: "nx-client-reports",
+});
+
+/** With the passwords that its pod got before the upgrade. */
+async function expectClientsRights(): Promise<void> {
+  const ask = async (...args: string[]): Promise<unknown> => JSON.parse(await client.run(args, { timeout: 120 }));
+  const denied = { refused: expect.stringContaining("permission denied") as unknown };
+  expect(await ask("sql", "table sale.shown", "delete from sale.shown", "table sale.hidden")).toEqual([
+    [1],
+    denied,
+    denied,
+  ]);
+  expect(await ask("redis", "set reports:a 1")).toEqual(["OK"]);
+  expect(await ask("topics")).toEqual(expect.any(Array));
+}
 
 const up = (context: string) =>
   user.type(
@@ -51,11 +71,21 @@ beforeAll(async () => {
   user = new User();
   await user.type(`git -C '${session().checkout}' archive ${released} | tar -x`, "npm ci");
   await user.createStack("local");
+  const rights = ["postgresql.read[0]=sale", "redis.prefixes[0]=reports:", "kafka.write[0]=reports."];
+  const options = rights.map((right) => `--plaintext 'bana-data-layer:clients.reports.${right}'`);
+  if (hasClients) await user.type(`pulumi config set-all --path ${options.join(" ")}`);
   await up(session().cluster.context);
   await startApplication();
+  if (!hasClients) return;
+  await sql(
+    primary,
+    "create table sale.shown as select 1 as id; create table sale.hidden (id int); revoke all on sale.hidden from reports",
+  );
+  await client.start();
 });
 afterAll(async () => {
   await removeApplication();
+  if (hasClients) await client.remove();
   await user.type("pulumi destroy --run-program --skip-preview");
   user.remove();
 });
@@ -75,6 +105,7 @@ test(`a data layer of ${released} is updated under a running application, throug
   await writing.stop();
   expect(await missing(writing.acknowledged)).toEqual(none);
   expect(await kept()).toEqual(before);
+  if (hasClients) await expectClientsRights();
   // If the primary restarts at all, then after its replica.
   const restarted = await startOf(primary);
   expect(restarted === started || (await startOf(replica)) < restarted).toBe(true);

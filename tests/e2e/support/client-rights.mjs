@@ -32,6 +32,19 @@ async function redis(use) {
   return cluster;
 }
 
+async function postgresql(mode = "", login = {}) {
+  const client = new pg.Client({
+    host: env(`POSTGRES_${mode}HOST`),
+    port: Number(env("POSTGRES_PORT")),
+    database: env(`POSTGRES_${mode}DATABASE`),
+    user: env("POSTGRES_USERNAME"),
+    password: env("POSTGRES_PASSWORD"),
+    ...login,
+  });
+  await client.connect();
+  return client;
+}
+
 const kafka = () =>
   new Kafka({
     brokers: env("KAFKA_BROKERS").split(","),
@@ -56,16 +69,32 @@ const typesense = () =>
 const commands = {
   /** The rows of each statement. */
   async sql(...statements) {
-    const client = new pg.Client({
-      host: env("POSTGRES_HOST"),
-      port: Number(env("POSTGRES_PORT")),
-      database: env("POSTGRES_DATABASE"),
-      user: env("POSTGRES_USERNAME"),
-      password: env("POSTGRES_PASSWORD"),
-    });
-    await client.connect();
+    const client = await postgresql();
     return inTurn(statements, async (text) => (await client.query({ text, rowMode: "array" })).rows?.flat());
   },
+
+  /** What another login gets in each mode, while this one asks for more connections than the poolers have. */
+  crowd: (user) =>
+    inTurn(["", "SESSION_"], async (mode) => {
+      const connections = (length, login) => Promise.all(Array.from({ length }, () => postgresql(mode, login)));
+      // They hold their connections until the other login, which has this lock, has got further ones.
+      const other = { user, password: process.env.OTHER_PASSWORD, query_timeout: 40_000 };
+      const [[holder, ...others], crowd] = [await connections(5, other), await connections(80)];
+      await holder.query("begin; select pg_advisory_xact_lock(1)");
+      const reports = crowd.map((client) =>
+        client.query("select pg_advisory_xact_lock_shared(1)").then(() => client.end()),
+      );
+      // PgBouncer adds its reserve after five seconds.
+      await holder.query("select pg_sleep(7)");
+      const answers = await inTurn(others, async (client) => {
+        const { rows } = await client.query("select current_user");
+        await client.end();
+        return rows[0].current_user;
+      });
+      await holder.query("commit");
+      await Promise.all([holder.end(), ...reports]);
+      return [...new Set(answers)];
+    }),
 
   /** The reply to each command. */
   async redis(...lines) {
@@ -87,6 +116,12 @@ const commands = {
     const admin = kafka().admin({ retry: { retries: 0 } });
     await admin.connect();
     return admin.listTopics();
+  },
+
+  async send(topic) {
+    const producer = kafka().producer();
+    await producer.connect();
+    return producer.send({ topic, messages: [{ value: "1" }] });
   },
 
   async produce(topic, value) {

@@ -6,10 +6,11 @@ import { ApplicationPod } from "./application-pod.ts";
 import { mergeConfiguration } from "./configuration-file.ts";
 import { eventually } from "./eventually.ts";
 import { apply, get, kubectl, replacePod, type Pod } from "./kubernetes.ts";
+import { launch, tryLaunch } from "./launcher.ts";
 import { blocksOf } from "./page.ts";
 import { secretData } from "./postgresql.ts";
 import { session } from "./session.ts";
-import { configure, planned, pulumi, unset } from "./stack.ts";
+import { configure, planned, pulumi, tryPulumi, unset } from "./stack.ts";
 
 const namespace = "analytics";
 const secret = { namespace, name: "nx-client-reports" };
@@ -29,6 +30,8 @@ export const askApplication = (...args: string[]) => askIn(application, args);
 const refused = (reason: RegExp) => ({ refused: expect.stringMatching(reason) as unknown });
 const up = () => pulumi("up", "--yes", "--skip-preview", "--suppress-outputs");
 const patience = { timeout: 180, interval: 3 };
+
+const noSchema = 'clients.loyalty.postgresql: the application has no schema "loyalty"';
 
 const stores = [
   "nx-pgbouncer.nx-persistent:5432",
@@ -61,29 +64,32 @@ interface Steps {
 }
 
 export function describeClientRights({ before, disrupt }: Steps): void {
-  let shared: object;
-  let preview: string;
+  let shared: Record<string, string>;
+  let started: string;
 
   beforeAll(async () => {
     await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
     shared = await secretData({ namespace: "nx-backend", name: "nx-shared-secret" });
     await application.start();
     await askApplication("sql", "create table sale.orders (id int primary key); insert into sale.orders values (1)");
-    await askApplication("sql", "create table payment.cards (id int primary key)");
+    await askApplication(
+      "sql",
+      "create table payment.cards (id int primary key); insert into payment.cards values (1)",
+    );
     await askApplication("index", "products", "oak chair");
     await askApplication("index", "customers", "a name");
     await before?.();
     mergeConfiguration(blocksOf("docs/parameters-and-clients.md", "Clients", "yaml").join(""));
     await configure("pgbouncer.maxDatabaseConnections", "25");
-    preview = await pulumi("preview", ...mandatoryPolicies);
-    await up();
+    started = await launch(["start"], { timeout: 900 });
     await Promise.all([reports.start(), stranger.start()]);
   });
   afterAll(() => Promise.all([application.remove(), kubectl(["delete", "namespace", namespace, "--wait=false"])]));
 
-  test("the preview says that this Kafka enforces no rights, and a second one shows no change", async () => {
-    expect(preview).toContain("clients.reports.kafka: Kafka on StatefulSets enforces no rights");
-    expect(preview).not.toContain("restarts");
+  test("npm start says that only Kafka restarts and lists the Secret, and a second preview shows no change", async () => {
+    expect([...new Set(started.match(/\S+(?= restarts its)/g))]).toEqual(["nx-broker/nx-kafka"]);
+    expect(started).toContain("Secrets of the clients\n  analytics/nx-client-reports");
+    expect(started).not.toContain("enforces no rights");
     expect(await planned()).toEqual([]);
   });
 
@@ -99,6 +105,17 @@ export function describeClientRights({ before, disrupt }: Steps): void {
     ]);
   });
 
+  test("it leaves the application connections in both pools, and reaches no other database", async () => {
+    const user = "nx_seller_operator";
+    expect(await askIn(reports, ["crowd", user], { OTHER_PASSWORD: shared.APP_ENV_POSTGRES_PASSWORD })).toEqual([
+      [user],
+      [user],
+    ]);
+    expect(await askIn(reports, ["sql", "select"], { APP_ENV_POSTGRES_DATABASE: "template1" })).toEqual(
+      refused(/may log in only to/),
+    );
+  });
+
   test("it uses Redis and BullMQ with its prefixes, and neither others' keys nor FLUSHALL", async () => {
     const forbidden = ["get session:1", "flushall", "scan 0", "publish news hello"];
     expect(await ask("redis", "set reports:a 1", "set reports:b 2", "get reports:a", ...forbidden)).toEqual([
@@ -112,6 +129,15 @@ export function describeClientRights({ before, disrupt }: Steps): void {
     await eventually(async () => expect(await ask("topics")).toContain("nx_seller_core.sale.orders"), patience);
     expect(await ask("consume", "nx_seller_core.sale.orders", "reports.orders")).toMatchObject({ after: { id: 1 } });
     expect(await ask("produce", "reports.daily", "7")).toEqual([0]);
+  });
+
+  test("it sees no other topic, and writes no change event", async () => {
+    await eventually(
+      async () => expect(await askApplication("topics")).toContain("nx_seller_core.payment.cards"),
+      patience,
+    );
+    expect(await ask("consume", "nx_seller_core.payment.cards", "reports.cards")).toEqual(refused(/uthoriz/));
+    expect(await ask("send", "nx_seller_core.sale.orders")).toEqual(refused(/uthoriz/));
   });
 
   test("it searches its collection, no other one, and cannot delete it", async () => {
@@ -161,7 +187,7 @@ export function describeClientRights({ before, disrupt }: Steps): void {
     expect(await logins()).toEqual(accepted);
   });
 
-  test("one update narrows its rights, rotates its passwords and opens a namespace that denies egress", async () => {
+  test("one update narrows its rights, rotates its passwords and opens a namespace that denies egress, beside a client without its schema", async () => {
     const spec = { podSelector: {}, policyTypes: ["Egress"] };
     await apply({
       apiVersion: "networking.k8s.io/v1",
@@ -173,7 +199,9 @@ export function describeClientRights({ before, disrupt }: Steps): void {
     await unset("clients.reports.redis.prefixes[0]");
     await configure("clients.reports.passwordVersion", "2");
     await configure("clients.reports.egressPolicy", "true");
-    await pulumi("up", "--yes", "--skip-preview", "--suppress-outputs", ...mandatoryPolicies);
+    await configure("clients.loyalty.postgresql.write[0]", "loyalty");
+    const said = await pulumi("up", "--yes", "--skip-preview", "--suppress-outputs", ...mandatoryPolicies);
+    expect(said).toContain(`warning: ${noSchema}`);
     const rotated = await secretData(secret);
     expect(await logins()).toEqual(denied);
     expect(await logins(rotated)).toEqual(accepted);
@@ -184,6 +212,37 @@ export function describeClientRights({ before, disrupt }: Steps): void {
     expect(await askIn(reports, ["redis", "get reports:a"], rotated)).toEqual([refused(/NOPERM/)]);
   });
 
+  test("status names that client until a migration makes the schema, and its rights need no update", async () => {
+    const status = async () => (await tryLaunch(["status"])).stdout;
+    expect(await status()).toContain(noSchema);
+    const loyalty = await secretData({ namespace: "nx-backend", name: "nx-client-loyalty" });
+    for (const reset of ["", "drop schema loyalty cascade;"]) {
+      await askApplication("sql", `${reset} create schema loyalty; create table loyalty.points (id serial)`);
+      expect(
+        await askIn(application, ["sql", "insert into loyalty.points default values returning id"], loyalty),
+      ).toEqual([[1]]);
+    }
+    expect(await status()).not.toContain(noSchema);
+  });
+
+  test("after a rotation in an update that fails elsewhere, its Secret and the shared one work", async () => {
+    const former = [await secretData(secret), shared];
+    const image = (await pulumi("config", "get", "--path", "bana-data-layer:images.debezium")).trim();
+    await configure("images.debezium", "local.bana/none:1");
+    for (const owner of ["clients.reports", "kafka"]) await configure(`${owner}.passwordVersion`, "3");
+    await configure("postgresql.passwordVersion.nx_seller_operator", "3");
+    const { code } = await tryPulumi(["up", "--yes", "--skip-preview", "--suppress-outputs"]);
+    // The next test's update takes it back.
+    await configure("images.debezium", image);
+    expect(code).not.toBe(0);
+    const rotated = await secretData(secret);
+    shared = await secretData({ namespace: "nx-backend", name: "nx-shared-secret" });
+    for (const each of [rotated, shared]) expect(former).not.toContainEqual(each);
+    const ofApplication = [[["nx_seller_operator"]], ["default"], ...(accepted.slice(2) as unknown[])];
+    await eventually(async () => expect(await logins(rotated)).toEqual(accepted), patience);
+    await eventually(async () => expect(await logins(shared, application)).toEqual(ofApplication), patience);
+  });
+
   test("after its removal, its logins are refused and its data is still there", async () => {
     const variables = await secretData(secret);
     await pulumi("config", "rm", "bana-data-layer:clients");
@@ -191,9 +250,9 @@ export function describeClientRights({ before, disrupt }: Steps): void {
     // From nx-backend, whose pods still reach the stores.
     expect(await logins(variables, application)).toEqual(denied);
     expect(await kubectl(["get", "secrets", "--namespace", namespace, "--output=name"])).toBe("");
-    expect(await askApplication("sql", "table finance.totals")).toEqual([[1, 7]]);
+    expect(await askIn(application, ["sql", "table finance.totals"], shared)).toEqual([[1, 7]]);
     expect(await askApplication("redis", "get reports:a")).toEqual(["1"]);
-    expect(await askApplication("topics")).toContain("reports.daily");
+    expect(await askIn(application, ["topics"], shared)).toContain("reports.daily");
     expect(await secretData({ namespace: "nx-backend", name: "nx-shared-secret" })).toEqual(shared);
     expect(await planned()).toEqual([]);
   });

@@ -54,6 +54,13 @@ export function describeServerParameters(restart: string, sql: (statements: stri
     mergeConfiguration(block("yaml"));
     await configure("postgresql.extensions[2]", "postgis");
     expect(await failedUpdate()).toContain('extension "postgis" is not available');
+
+    mergeConfiguration(block("yaml"));
+    const ofLibrary = 'postgresql.parameters["pg_stat_statements.track"]';
+    await configure(ofLibrary, "everything");
+    const ignored = await failedUpdate();
+    await unset(ofLibrary);
+    expect(ignored).toContain('invalid value for parameter "pg_stat_statements.track": "everything"');
     expect(await servers()).toEqual(before);
   });
 

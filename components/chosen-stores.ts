@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi } from "./cluster/api.ts";
 import { backupStore, type ServerName, type Settings } from "./settings/index.ts";
 import { clientsOf } from "./settings/clients.ts";
+import { rolePools } from "./settings/pooled-connections.ts";
 import { usesSearch } from "./settings/search.ts";
 import { captureUser, searchUser } from "./contract/names.ts";
 import type { KafkaStore, PostgresqlStore } from "./contract/stores.ts";
@@ -10,7 +11,7 @@ import { debezium } from "./debezium/endpoint.ts";
 import { connector } from "./debezium/pods.ts";
 import { Kafka } from "./kafka/statefulset/kafka.ts";
 import { StrimziKafka } from "./kafka/strimzi/kafka.ts";
-import { applicationUser, clientUser } from "./kafka/user.ts";
+import { applicationUser } from "./kafka/user.ts";
 import type { ExporterSettings } from "./kubernetes/exporter.ts";
 import { ImplementationMarker } from "./kubernetes/implementation-marker.ts";
 import type { VolumeClaims } from "./kubernetes/volume-claims.ts";
@@ -20,12 +21,14 @@ import { PostgresqlOnCloudNativePg } from "./postgresql/cloudnative-pg/postgresq
 import type { LiveClusters } from "./postgresql/cloudnative-pg/state.ts";
 import { Postgresql } from "./postgresql/statefulset/postgresql.ts";
 import { searchWorkers } from "./search/endpoint.ts";
+import type { ObservedObjects } from "./update/repairs.ts";
 
 export interface ChosenStoreArgs {
   readonly settings: Settings;
   readonly api: ClusterApi;
   /** An image's reference in the registry or mirror. */
   readonly image: (reference: string) => string;
+  readonly observed: ObservedObjects;
   readonly network: Network;
   readonly operators: Operators;
   readonly volumeClaims: VolumeClaims;
@@ -61,7 +64,11 @@ export function postgresqlStore(
       {
         settings: settings.postgresql,
         image: image(images.cloudNativePgPostgresql),
-        pooler: { settings: settings.pgbouncer, image: image(images.cloudNativePgPooler) },
+        pooler: {
+          settings: settings.pgbouncer,
+          rolePools: rolePools(settings),
+          image: image(images.cloudNativePgPooler),
+        },
         clientImage: image(images.postgresql),
         pythonImage: image(images.barmanCloudSidecar),
         pools,
@@ -80,7 +87,7 @@ export function postgresqlStore(
     {
       settings: settings.postgresql,
       image: image(images.postgresql),
-      pooler: { settings: settings.pgbouncer, image: image(images.pgbouncer) },
+      pooler: { settings: settings.pgbouncer, rolePools: rolePools(settings), image: image(images.pgbouncer) },
       pool: pools.stateful,
       volumeClaims,
       api,
@@ -98,7 +105,7 @@ export function postgresqlStore(
 
 /** Kafka with its users. */
 export function kafkaStore(
-  { settings, api, image, volumeClaims, exporters, operators }: ChosenStoreArgs,
+  { settings, api, image, volumeClaims, exporters, operators, observed }: ChosenStoreArgs,
   opts: pulumi.ComponentResourceOptions,
 ): KafkaStore {
   const { images, nodePools: pools, cluster, debezium: captureSettings } = settings;
@@ -154,7 +161,9 @@ export function kafkaStore(
       pools,
       volumeClaims,
       application,
-      users: [capture, ...readers, ...clients.map(clientUser)],
+      observed,
+      users: [capture, ...readers],
+      clients,
       ...(exporters && { exporter: { settings: exporters, image: image(images.kafkaExporter) } }),
     },
     afterMarker,

@@ -1,7 +1,7 @@
 /** What comes before `new DataLayer`: the settings, the manifests of operators, and what the cluster has. */
 import type * as pulumi from "@pulumi/pulumi";
 import { openClusterApi, type ClusterApi } from "./cluster/api.ts";
-import { findReconcilers } from "./clients.ts";
+import { findPublished, findReconcilers } from "./clients.ts";
 import { log } from "./contract/messages.ts";
 import type { ReconciledStore } from "./contract/reconcilers.ts";
 import { capture } from "./debezium/capture/pods.ts";
@@ -44,6 +44,8 @@ export interface DataLayerArgs {
   readonly observed?: ObservedObjects;
   /** The stores whose reconciler runs already. @default none */
   readonly reconcilers?: readonly ReconciledStore[];
+  /** The clients whose Secret exists already. @default none */
+  readonly publishedClients?: readonly string[];
   /** Which pods must be on different nodes. @default they only prefer it */
   readonly placement?: Placement;
   /** Pods of Kafka on Strimzi whose nodes are away, for a warning. @default none */
@@ -117,6 +119,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
     found,
     observed,
     reconcilers,
+    publishedClients: await findPublished(found, settings.clients),
     placement,
     lostKafkaPods: usesStrimzi(settings) ? await readLostKafkaPods(cluster) : undefined,
     cluster,

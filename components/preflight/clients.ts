@@ -1,24 +1,82 @@
 import type { V1NetworkPolicy } from "@kubernetes/client-node";
 import { clientsOf, type ClientSettings } from "../settings/clients.ts";
-import { removeCommand } from "../settings/commands.ts";
+import { removeCommand, setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
 import { errorUnless, warning, type Finding } from "../cluster/finding.ts";
 import { admittedTo } from "../cluster/policies-in-force.ts";
 import { isOfDataLayer, isOwnNamespace, namespaces } from "../contract/names.ts";
 import { selects } from "../ownership/hand-made/comparison/selector.ts";
+import { clientsFillPools, tooFewConnections } from "./connections.ts";
 
-/** Whether the clients' namespaces are as the settings say. */
-export async function checkClients(cluster: ClusterApi, { clients, kafka }: Settings): Promise<readonly Finding[]> {
-  const foreign = Object.entries(clients).filter(([, { namespace }]) => !isOwnNamespace(namespace));
+/** Whether the clients' namespaces are as the settings say, and what else would surprise the stores' users. */
+export async function checkClients(cluster: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
+  const foreign = Object.entries(settings.clients).filter(([, { namespace }]) => !isOwnNamespace(namespace));
   const findings = (await Promise.all(foreign.map(([name, client]) => checkNamespace(cluster, name, client)))).flat();
-  const ofKafka = clientsOf(clients, "kafka").map(({ name }) => `clients.${name}.kafka`);
-  if (kafka.implementation === "strimzi" || ofKafka.length === 0) return findings;
-  const text =
-    `${ofKafka.join(", ")}: Kafka on StatefulSets enforces no rights. Each login can read and write all topics, ` +
-    "including every change event, and change other users. Only kafka.implementation strimzi enforces the prefixes";
-  return [...findings, warning(text)];
+  const warnings = [
+    unenforcedRights,
+    unreadableCodec,
+    overlappingPrefixes,
+    namesOfSchemas,
+    tooFewConnections,
+    clientsFillPools,
+  ].flatMap((check) => check(settings));
+  return [...findings, ...warnings.map(warning)];
 }
+
+function unenforcedRights({ clients, kafka }: Settings): string[] {
+  const ofKafka = clientsOf(clients, "kafka").map(({ name }) => `clients.${name}.kafka`);
+  if (kafka.implementation === "strimzi" || kafka.enforceClientRights || ofKafka.length === 0) return [];
+  return [
+    `${ofKafka.join(", ")}: Kafka on StatefulSets enforces no rights. Each login can read and write all topics, ` +
+      `including every change event, and change other users. Enforce the prefixes: ${setCommand("kafka.enforceClientRights", "true")}`,
+  ];
+}
+
+function unreadableCodec({ kafka }: Settings): string[] {
+  const codec = kafka.config["compression.type"]?.trim() ?? "";
+  if (!["snappy", "lz4", "zstd"].includes(codec)) return [];
+  return [
+    `kafka.config: with compression.type ${codec}, KafkaJS consumers crash unless they register that codec. It applies to each topic ` +
+      "without a compression.type of its own, also to those of change events that an earlier release has created. " +
+      `To keep the producers' codecs: ${removeCommand(["kafka", "config", "compression.type"])}`,
+  ];
+}
+
+/** Reading another client's topics is what Kafka is for, so only writers count there. */
+function overlappingPrefixes({ clients }: Settings): string[] {
+  const overlaps = (setting: string, things: string, prefixesOf: (client: ClientSettings) => string[] | undefined) => {
+    const all = Object.entries(clients).flatMap(([name, client]) =>
+      (prefixesOf(client) ?? []).map((prefix) => ({ name, prefix })),
+    );
+    return all.flatMap(({ name, prefix }) =>
+      all
+        .filter((other) =>
+          other.prefix === prefix ? other.name > name : other.name !== name && other.prefix.startsWith(prefix),
+        )
+        .map(
+          (other) =>
+            `clients.${name}.${setting}: "${prefix}" overlaps "${other.prefix}" of clients.${other.name}, so both can write ` +
+            `these ${things}. Unless they should, give each a prefix that the other's does not start with`,
+        ),
+    );
+  };
+  return [
+    ...overlaps("redis.prefixes", "keys and channels", ({ redis }) => redis?.prefixes),
+    ...overlaps("kafka.write", "topics", ({ kafka }) => kafka?.write),
+  ];
+}
+
+/** The default search_path starts with the role's name, if it may use such a schema. */
+const namesOfSchemas = ({ clients, postgresql }: Settings): string[] =>
+  clientsOf(clients, "postgresql")
+    .filter(({ name, rights }) => [rights.read, rights.write].flat().includes(name))
+    .filter(() => postgresql.parameters["search_path"]?.includes("$user") ?? true)
+    .map(
+      ({ name }) =>
+        `clients.${name}: it is named like its schema, so its search_path finds ${name}.TABLE before public.TABLE, unlike that of ` +
+        `the shared login. Name tables with their schemas, or give the client another name, such as ${name}-service`,
+    );
 
 async function checkNamespace(cluster: ClusterApi, name: string, client: ClientSettings): Promise<readonly Finding[]> {
   const { namespace, podLabels, egressPolicy } = client;

@@ -26,11 +26,23 @@ const rights = <Shape extends z.ZodRawShape>(shape: Shape) =>
     .refine((given) => Object.keys(given).length > 0, { message: "grants nothing", params: { remove: true } })
     .optional();
 
-const schema = z.string().regex(/^[A-Za-z_]\w{0,62}$/, "is not the name of a schema");
+/** A name or prefix, which people also write as a pattern. */
+const withoutWildcard = (form: RegExp, message: string, wildcard: RegExp) =>
+  z.string().superRefine((text, context) => {
+    if (form.test(text)) return;
+    const suggestion = text.replace(wildcard, "");
+    context.addIssue({ code: "custom", message, params: form.test(suggestion) ? { suggestion } : {} });
+  });
 
-const keyPrefix = z.string().regex(/^[\w:{}./@=-]{1,100}$/, "is not a prefix of letters, digits and `_:{}./@=-`");
+const schema = withoutWildcard(/^[A-Za-z_]\w{0,62}$/, "is not the name of a schema", /\.\*$/);
 
-const topicPrefix = z.string().regex(/^[\w.-]{1,200}$/, "is not a prefix of letters, digits, `.`, `_` and `-`");
+const keyPrefix = withoutWildcard(
+  /^[\w:{}./@=#-]{1,100}$/,
+  "is not a prefix of letters, digits and `_:{}./@=#-`",
+  /^[~&]|\*$/g,
+);
+
+const topicPrefix = withoutWildcard(/^[\w.-]{1,200}$/, "is not a prefix of letters, digits, `.`, `_` and `-`", /\*$/);
 
 const client = z
   .strictObject({
@@ -97,6 +109,7 @@ export const clientsOf = <Name extends Store>(all: ClientsSettings, store: Name)
   Object.entries(all).flatMap(([name, each]) => (each[store] ? [{ ...each, name, rights: each[store] }] : []));
 
 interface Sections {
+  readonly cluster: { readonly clientPorts: string };
   readonly clients: ClientsSettings;
   readonly kafka: KafkaSettings;
   readonly debezium: DebeziumSettings;
@@ -124,4 +137,17 @@ export function clientsFitStores({ clients, kafka, debezium, search }: Sections,
         refuse([name, "typesense", "write", index], "is in search.collections, which only the search workers write");
     });
   }
+}
+
+/** Whoever reaches the brokers' own port is Kafka's superuser. */
+export function rightsCannotBeBypassed({ clients, kafka, cluster }: Sections, context: z.RefinementCtx): void {
+  if (!kafka.enforceClientRights || kafka.implementation === "strimzi" || cluster.clientPorts !== "specified") return;
+  const inside = clientsOf(clients, "kafka").find(({ namespace }) => ["nx-backend", "nx-broker"].includes(namespace));
+  if (inside === undefined) return;
+  context.addIssue({
+    code: "custom",
+    path: ["cluster", "clientPorts"],
+    message: `opens Kafka's port 29092 to ${inside.namespace}, where clients.${inside.name} would bypass kafka.enforceClientRights without a password`,
+    params: { suggestion: "authenticated" },
+  });
 }

@@ -1,10 +1,14 @@
 import { describe, expect, test } from "@jest/globals";
-import { findReconcilers, storesToReconcile } from "../../../components/clients.ts";
+import { findPublished, findReconcilers, storesToReconcile } from "../../../components/clients.ts";
 import { commonLabels } from "../../../components/contract/names.ts";
+import { readWarnings } from "../../../components/kubernetes/job-warnings.ts";
 import { flows } from "../../../components/network/flows.ts";
 import { foreignDnsPolicies, policiesFor } from "../../../components/network/policies.ts";
 import { findPasswords, usedPassword } from "../../../components/ownership/passwords.ts";
-import { clusterWith } from "./cluster.ts";
+import { clientsFillPools, tooFewConnections } from "../../../components/preflight/connections.ts";
+import { rolePools } from "../../../components/settings/pooled-connections.ts";
+import { stackSettings } from "../../../tools/pages/given-settings.ts";
+import { clusterAnswering, clusterWith } from "./cluster.ts";
 import { findings, matching, named, problemsWith, settingsWith } from "./preflight.ts";
 
 const podLabels = { app: "reports" };
@@ -27,6 +31,10 @@ test.each<[object, RegExp]>([
   [
     { ...reports({ kafka: { read: ["a"] } }), kafka: { users: { reports: {} } } },
     /same login as kafka\.users\.reports/,
+  ],
+  [
+    { ...reports({ kafka: { read: ["a"] } }), kafka: { enforceClientRights: true } },
+    /29092.*clientPorts authenticated`/,
   ],
   [reports({ typesense: { search: [".*"] } }), /is not a name/],
   [reports({ typesense: { write: ["nx_search_state"] } }), /has the word `nx_`/],
@@ -116,4 +124,101 @@ test("a takeover gives no other login the shared password", async () => {
     undefined,
     undefined,
   ]);
+});
+
+test("an update repeats the warnings of a Job's newest pod, or says that it cannot", async () => {
+  const pod = (name: string) => ({
+    metadata: { name, creationTimestamp: name },
+    spec: { containers: [{ name: "c" }] },
+  });
+  const answers: Record<string, string> = {
+    "/api/v1": JSON.stringify({ resources: [{ name: "pods", kind: "Pod", namespaced: true }] }),
+    "/api/v1/namespaces/n/pods": JSON.stringify({ items: [pod("2026"), pod("2025")] }),
+    "/api/v1/namespaces/n/pods/2026/log": "waiting\npsql:/scripts/reconcile.sql:30: WARNING:  no schema\n",
+  };
+  const cluster = clusterAnswering((path) =>
+    Promise.resolve({ status: 200, body: answers[path.split("?")[0] ?? ""] ?? "" }),
+  );
+  const job = named("batch/v1", "Job", "n/job");
+  expect(await readWarnings(cluster, job)).toEqual(["no schema"]);
+  expect(await readWarnings(clusterWith([]), job)).toEqual(matching(/Job n\/job .* cannot be read/));
+});
+
+test("overlapping prefixes and the name of a schema get a warning each", async () => {
+  const clients = {
+    reports: { redis: { prefixes: ["reports:", "reports:a#"] }, kafka: { read: ["stock."], write: ["daily."] } },
+    inventory: {
+      postgresql: { write: ["inventory"] },
+      redis: { prefixes: ["report"] },
+      kafka: { write: ["daily.", "stock."] },
+    },
+  };
+  const found = await findings({ settings: { clients } });
+  expect(found.slice(1)).toEqual(
+    matching(
+      /^warning: clients.inventory.redis.prefixes: "report" overlaps "reports:" of clients.reports/,
+      /"report" overlaps "reports:a#"/,
+      /^warning: clients.inventory.kafka.write: "daily." overlaps "daily."/,
+      /^warning: clients.inventory: it is named like its schema/,
+    ),
+  );
+});
+
+test("a client is published once its own namespace has its Secret", async () => {
+  const cluster = clusterWith(["nx-backend/nx-client-a", "other/nx-client-b"].map((at) => named("v1", "Secret", at)));
+  expect(await findPublished(cluster, settingsWith({ clients: { a: { redis }, b: { redis } } }).clients)).toEqual([
+    "a",
+  ]);
+});
+
+describe("connections", () => {
+  function stack(name: string, count: number, pgbouncer = {}, postgresql = {}) {
+    const given = stackSettings(name) as Record<string, object>;
+    return settingsWith({
+      ...given,
+      pgbouncer: { ...given["pgbouncer"], ...pgbouncer },
+      postgresql: { ...given["postgresql"], ...postgresql },
+      clients: Object.fromEntries(
+        Array.from({ length: count }, (_, n) => [`c${n}`, { postgresql: { read: ["sale"] } }]),
+      ),
+    });
+  }
+
+  test("of the watchdog fit production, and a released stack without room for them only gets a warning", () => {
+    expect(tooFewConnections(stack("production", 0))).toEqual([]);
+    expect(tooFewConnections(stack("production", 0, { otherDatabasesPoolSize: 5 }))).toEqual(
+      matching(/watchdog.*maxConnections 102`/),
+    );
+  });
+
+  test("of a role are those of docs/pooling.md", () => {
+    const stacks = [
+      stack("staging", 1),
+      stack("staging", 4),
+      stack("production", 1, { maxDatabaseConnections: 25 }),
+      stack("production", 1, {}, { maxConnections: 170 }),
+    ];
+    expect(stacks.map((each) => Object.values({ ...rolePools(each) }).join(" "))).toEqual([
+      "20 5 10 20",
+      "11 0 7 30",
+      "20 0 8 10",
+      "20 5 10 20",
+    ]);
+    expect(stacks.flatMap(clientsFillPools)).toEqual([]);
+  });
+
+  test("that several clients could take on CloudNativePG get a warning, whose settings end it", () => {
+    expect(clientsFillPools(stack("production", 2, {}, { maxConnections: 150 }))).toEqual(
+      matching(/maxDatabaseConnections 75`.*maxConnections 240`/),
+    );
+    expect(clientsFillPools(stack("production", 2, { maxDatabaseConnections: 75 }, { maxConnections: 240 }))).toEqual(
+      [],
+    );
+  });
+});
+
+test("Kafka's warning names the setting that ends it", async () => {
+  const settings = reports({ kafka: { read: ["a"] }, namespace: "nx-app", podLabels });
+  expect(await findings({ settings })).toEqual(matching(/enforces no rights.*kafka.enforceClientRights true`/));
+  expect(await findings({ settings: { ...settings, kafka: { enforceClientRights: true } } })).toEqual([]);
 });

@@ -1,8 +1,10 @@
 import { describe, expect, test } from "@jest/globals";
 import { commonProperties } from "../../../components/kafka/statefulset/pods.ts";
 import { primaryArguments, replicaArguments } from "../../../components/postgresql/statefulset/pods.ts";
+import { postgresqlTrial } from "../../../components/postgresql/trial.ts";
 import { serverArguments } from "../../../components/redis/pods.ts";
 import { describeRestart } from "../../../components/update/restarts.ts";
+import { stackSettings } from "../../../tools/pages/given-settings.ts";
 import { findings, matching, problemsWith, settingsWith } from "./preflight.ts";
 
 const maps = {
@@ -40,6 +42,32 @@ test.each<[keyof typeof maps, string, unknown, RegExp]>([
   ["kafka", "offsets", { retention: { minutes: 1 } }, /a name that has dots is written/],
 ])("%s refuses %s: %j", (store, key, value, reason) => {
   expect(problemsWith(maps[store]({ [key]: value }))).toEqual(matching(reason));
+});
+
+test("pasted values get their advice, all in one run", () => {
+  const parameters = {
+    search_path: ["sale", "public"],
+    synchronous_commit: "off",
+    DateStyle: "iso",
+    max_wal_size: "40GB",
+  };
+  const limits = ["normal 0 0 0", "pubsub 64mb 16mb 90"];
+  const chat = { postgresql: { read: ["sale.*"] }, redis: { prefixes: ["chat:*"] }, kafka: { write: ["chat.*"] } };
+  const config = { save: "", "client-output-buffer-limit": limits, "maxmemory-policy": "allkeys-lru" };
+  expect(problemsWith({ ...maps.postgresql(parameters), ...maps.redis(config), clients: { chat } })).toEqual(
+    matching(
+      /is a list: write it as one text.*search_path '?sale,public'?`/,
+      /synchronous_commit: .*Set it for a role/,
+      /must be in lower case/,
+      /max_wal_size: .*does not fit/,
+      /buffer-limit 'normal 0 0 0 pubsub 64mb 16mb 90'`/,
+      /save: "" is the default already/,
+      /would evict/,
+      / sale`$/,
+      / chat:`$/,
+      / chat\.`$/,
+    ),
+  );
 });
 
 test("an extension that only a parameter can load is refused", () => {
@@ -82,6 +110,12 @@ test("eviction of keys with a time to live gets a warning", async () => {
   expect(found).toEqual(matching(/^warning: .*locks of BullMQ/));
 });
 
+test("a broker's codec that KafkaJS lacks gets a warning", async () => {
+  const found = (codec: string) => findings({ settings: maps.kafka({ "compression.type": codec }) });
+  expect(await found("lz4")).toEqual(matching(/^warning: .*KafkaJS/));
+  expect(await found("gzip")).toEqual([]);
+});
+
 test("a CPU limit keeps its default, or is none; no other amount is", () => {
   const limits = (given: object) => ({ redis: { resources: { limits: given, requests: { cpu: "1" } } } });
   expect(settingsWith(limits({})).redis.resources.limits).toStrictEqual({ cpu: "1", memory: "512Mi" });
@@ -103,4 +137,20 @@ test.each<[object, object, string | undefined]>([
     spec: { postgresql: { parameters: parameters as Record<string, string> } },
   });
   expect(describeRestart(cluster(before), cluster(after))).toBe(text && `Cluster one ${text}`);
+});
+
+test("the trial knows what CloudNativePG has deployed, and stays the same once its own values are", () => {
+  const parameters = { "pgaudit.log": "dll", jit: "off" };
+  const settings = settingsWith({
+    ...stackSettings("production"),
+    postgresql: { implementation: "cloudnative-pg", parameters },
+  });
+  const cluster = (jit: string) => [
+    { metadata: { name: "nx-postgresql" }, spec: { instances: 3, postgresql: { parameters: { ...parameters, jit } } } },
+  ];
+  const first = postgresqlTrial(settings, { Cluster: cluster("on") });
+  expect(first?.env).toMatchObject({ DEPLOYED: "pgaudit.log" });
+  const containers = [{ args: first?.args ?? [], env: [{ name: "DEPLOYED", value: "pgaudit.log" }] }];
+  const Job = [{ metadata: { name: "nx-postgresql-trial" }, spec: { template: { spec: { containers } } } }];
+  expect(postgresqlTrial(settings, { Cluster: cluster("off"), Job })).toEqual(first);
 });

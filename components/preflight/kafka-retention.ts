@@ -3,7 +3,7 @@ import type { Settings } from "../settings/index.ts";
 import { parseQuantity } from "../settings/quantity.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { warning, type Finding } from "../cluster/finding.ts";
-import { partitionLimit } from "../kafka/retention.ts";
+import { partitionLimit } from "../contract/retention.ts";
 
 const GIB = 2 ** 30;
 

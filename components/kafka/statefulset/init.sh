@@ -1,6 +1,6 @@
 #!/bin/sh
-# Prepares a broker: writes the properties of this node, removes lost+found, formats the volume on the first boot, and
-# waits until the controllers' names resolve. POD_NAME ends with the node's number; the first CONTROLLERS nodes are
+# Prepares a broker: writes the properties of this node, removes lost+found, waits until the controllers' names resolve,
+# and formats the volume on the first boot. POD_NAME ends with the node's number; the first CONTROLLERS nodes are
 # controllers too.
 set -eu
 
@@ -50,21 +50,6 @@ await_leader() {
   done
 }
 
-if [ -e "$DATA/meta.properties" ]; then
-  formatted=$(sed -n 's/^cluster\.id=//p' "$DATA/meta.properties")
-  if [ "$formatted" != "$cluster_id" ]; then
-    echo "the volume belongs to Kafka cluster $formatted, and this is $cluster_id: restore the stack's state that created the" \
-      "volume (pulumi stack import), or delete the volumes data-${POD_NAME%-*}-* if you need nothing in them" >&2
-    exit 1
-  fi
-else
-  [ "$node" -ge "$CONTROLLERS" ] || await_leader
-  # The votes of the controller that the copy is from are not this one's.
-  rm -f "$DATA/__cluster_metadata-0/quorum-state"
-  # A cluster ID may begin with a hyphen.
-  "$KAFKA_HOME/bin/kafka-storage.sh" format --ignore-formatted "--cluster-id=$cluster_id" --config "$PROPERTIES"
-fi
-
 # Controllers that start before their peers' names resolve can miss each other. The name of a peer whose machine is lost
 # does not resolve either; that must not keep a majority from starting.
 named() {
@@ -83,3 +68,19 @@ until known=$(named) && [ "$known" -eq "$CONTROLLERS" ]; do
   sleep 1
   waited=$((waited + 1))
 done
+
+# After that wait: without DNS, a running cluster would look like one that starts for the first time.
+if [ -e "$DATA/meta.properties" ]; then
+  formatted=$(sed -n 's/^cluster\.id=//p' "$DATA/meta.properties")
+  if [ "$formatted" != "$cluster_id" ]; then
+    echo "the volume belongs to Kafka cluster $formatted, and this is $cluster_id: restore the stack's state that created the" \
+      "volume (pulumi stack import), or delete the volumes data-${POD_NAME%-*}-* if you need nothing in them" >&2
+    exit 1
+  fi
+else
+  [ "$node" -ge "$CONTROLLERS" ] || await_leader
+  # The votes of the controller that the copy is from are not this one's.
+  rm -f "$DATA/__cluster_metadata-0/quorum-state"
+  # A cluster ID may begin with a hyphen.
+  "$KAFKA_HOME/bin/kafka-storage.sh" format --ignore-formatted "--cluster-id=$cluster_id" --config "$PROPERTIES"
+fi

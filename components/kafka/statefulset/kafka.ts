@@ -13,7 +13,7 @@ import { statefulSet } from "../../kubernetes/stateful-set.ts";
 import type { VolumeClaims } from "../../kubernetes/volume-claims.ts";
 import { observedObject, readyPods } from "../../update/observed.ts";
 import type { ObservedObjects } from "../../update/repairs.ts";
-import { logVolumes } from "../retention.ts";
+import { logVolumes } from "../../contract/retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
 import { clientUser, KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
 import { aclFiles } from "./acls.ts";

@@ -9,7 +9,7 @@ import type { KafkaStore, SharedVariables } from "../../contract/stores.ts";
 import { checksum, readFiles } from "../../kubernetes/config-files.ts";
 import { configMap } from "../../kubernetes/objects.ts";
 import { keepsSize } from "../../kubernetes/volume-sizes.ts";
-import { logVolumes } from "../retention.ts";
+import { logVolumes } from "../../contract/retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
 import { clientUser, KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
 import { explainFailures } from "./conditions.ts";

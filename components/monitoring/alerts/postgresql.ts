@@ -1,7 +1,6 @@
 import type { Settings } from "../../settings/index.ts";
 import { bytes } from "../../settings/quantity.ts";
 import { usesBarmanCloud, usesCloudNativePg } from "../../operators/installed.ts";
-import { database } from "../../postgresql/names.ts";
 import { layer, postgresqlInUse } from "../signals.ts";
 import type { Alert } from "./alert.ts";
 
@@ -83,7 +82,7 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
       expr: `${captureAge} > 60 ${whileUp}`,
       for: "3m",
       severity: "critical",
-      command: `${query("select * from debezium.problems()")} --dbname=${database}`,
+      command: `${query("select * from debezium.problems()")} --dbname=nx_seller_core`,
       section: "Change data capture is silent",
     },
     ...(usesCloudNativePg(settings) && usesBarmanCloud(settings) ? archiveAlerts(settings) : []),

@@ -3,7 +3,7 @@ ConfigMap nx-broker/nx-kafka (not in production):
   data:
     check.sh: components/kafka/statefulset/check.sh 7eb9070ccaa6
     cluster-id: AAAAAAAAQACAAAAAAAAAAA
-    init.sh: components/kafka/statefulset/init.sh 9c95bf4f06f9
+    init.sh: components/kafka/statefulset/init.sh 4ddf53304e98
     log4j2.yaml: components/kafka/statefulset/log4j2.yaml 2e43c874fa2f
     quorum.sh: components/kafka/statefulset/quorum.sh 766b8199cc18
     replication.sh: components/kafka/statefulset/replication.sh 6fcf59a06234
@@ -363,7 +363,7 @@ StatefulSet nx-broker/nx-kafka (not in production):
     template:
       metadata:
         annotations:
-          checksum/files: 390dd2b53b445a1ac16816e6307291149e3e82b20d2aad209e79067a7d9c1388
+          checksum/files: 063830c94089da01d7508b0c304ea6200c45d545378370ce54d0bfbe8174ab68
           checksum/jaas: c0618315ad4a3cc9f72845fbd86c4beaf27b115fd8a54fd6d73757728e0b4fb0
         labels:
           app.kubernetes.io/managed-by: pulumi

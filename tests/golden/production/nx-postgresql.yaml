@@ -173,10 +173,12 @@ ConfigMap nx-persistent/nx-postgresql-init (not in staging):
     name: nx-postgresql-init
     namespace: nx-persistent
 ConfigMap nx-persistent/nx-postgresql-scripts:
+  data.adopt-passwords.sh:
+    staging: components/postgresql/statefulset/adopt-passwords.sh a79898588820
   data.alive-replica.sh:
     staging: components/postgresql/statefulset/alive-replica.sh 1529f9181d92
   data.alive.sh:
-    staging: components/postgresql/statefulset/alive.sh 26272bf74fb3
+    staging: components/postgresql/statefulset/alive.sh 8877485370d8
   data.bootstrap.sql:
     staging: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
   data.check.sh:
@@ -767,7 +769,7 @@ Pooler nx-persistent/nx-postgresql-pooler (not in staging):
         max_client_conn: "200"
         max_db_connections: "50"
         max_prepared_statements: "200"
-        max_user_connections: "30"
+        max_user_connections: "29"
         min_pool_size: "5"
         query_wait_timeout: "120"
         reserve_pool_size: "5"

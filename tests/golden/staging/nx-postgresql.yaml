@@ -66,6 +66,7 @@ ConfigMap nx-persistent/nx-pgbouncer:
       ; Probes connect every few seconds.
       log_connections = 0
       log_disconnections = 0
+    start.sh: components/postgresql/statefulset/pooler/start.sh cacdbaa69909
     stop.sh: components/postgresql/statefulset/pooler/stop.sh cdf36f1a5934
     write-userlist.sh: components/postgresql/statefulset/pooler/write-userlist.sh d01d57a41eee
   kind: ConfigMap
@@ -79,8 +80,9 @@ ConfigMap nx-persistent/nx-pgbouncer:
 ConfigMap nx-persistent/nx-postgresql-scripts:
   apiVersion: v1
   data:
+    adopt-passwords.sh: components/postgresql/statefulset/adopt-passwords.sh a79898588820
     alive-replica.sh: components/postgresql/statefulset/alive-replica.sh 1529f9181d92
-    alive.sh: components/postgresql/statefulset/alive.sh 26272bf74fb3
+    alive.sh: components/postgresql/statefulset/alive.sh 8877485370d8
     bootstrap.sql: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
     check.sh: components/postgresql/statefulset/check.sh 509677d0c31b
     common.sh: components/postgresql/statefulset/common.sh c715b7c83537
@@ -89,7 +91,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     ownership.sql: components/postgresql/ownership.sql 8e4306bdda7d
     pg_hba.conf: components/postgresql/statefulset/pg_hba.conf b62233d4fa9e
     prepare-replica.sh: components/postgresql/statefulset/prepare-replica.sh 58eaa8a1256e
-    primary-problems.sql: components/postgresql/primary-problems.sql 41a92151bce2
+    primary-problems.sql: components/postgresql/primary-problems.sql 6d565f330163
     promote.sh: components/postgresql/statefulset/promote.sh 2176d7f5c9b5
     standby.sh: components/postgresql/statefulset/standby.sh dd352fef8b26
     start-primary.sh: components/postgresql/statefulset/start-primary.sh 3114799fa148
@@ -132,7 +134,7 @@ Deployment nx-persistent/nx-pgbouncer:
       metadata:
         annotations:
           checksum/app: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
-          checksum/files: 35f4dc7fe24d9a1ebc2a8a5f7399d06d7003716efa8753ce43206de0c9171f0c
+          checksum/files: baf05cea38a043b4ec9c2c0c8bc1e4518e4c9f893d36eca2d944a0ee4bf3e0d5
           checksum/superuser: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -142,6 +144,8 @@ Deployment nx-persistent/nx-pgbouncer:
         automountServiceAccountToken: false
         containers:
           - command:
+              - sh
+              - /etc/pgbouncer/start.sh
               - pgbouncer
               - /etc/pgbouncer/pgbouncer.ini
             env:
@@ -703,6 +707,12 @@ StatefulSet nx-persistent/nx-postgresql-primary:
                 name: shm
               - mountPath: /tmp
                 name: tmp
+              - mountPath: /credentials/superuser
+                name: superuser
+                readOnly: true
+              - mountPath: /credentials/app
+                name: app
+                readOnly: true
         enableServiceLinks: false
         initContainers:
           - args:

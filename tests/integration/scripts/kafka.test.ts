@@ -262,6 +262,12 @@ describe("a broker's pod", () => {
     expect(asked.slice(-3)).toEqual([0, 1, 2].map((node) => `getent hosts nx-kafka-${String(node)}.${domain}`));
   });
 
+  test("does not take peers without DNS for a first start", () => {
+    stub("bin/getent", "exit 2");
+    stub("bin/sleep", "exit 9");
+    expect([init("nx-kafka-0").status, formats()]).toEqual([9, []]);
+  });
+
   test("continues after a minute if a majority of them resolves", () => {
     stub("bin/getent", `case $* in *nx-kafka-1.*) exit 2 ;; esac`);
     expect(init("nx-kafka-0").status).toBe(0);

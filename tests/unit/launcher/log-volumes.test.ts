@@ -1,5 +1,5 @@
 import { expect, test } from "@jest/globals";
-import { logVolumes } from "../../../components/kafka/retention.ts";
+import { logVolumes } from "../../../components/contract/retention.ts";
 import { kafka } from "../../../components/settings/kafka.ts";
 import { lackOfSpace } from "../../../tools/launcher/cluster/log-volumes.ts";
 

@@ -37,10 +37,12 @@ export async function restoreTypesense(kubectl: Kubectl, { from, intoExisting }:
   let restored = 0;
   try {
     while (restored < nodes && (await restore(restored))) restored++;
-  } finally {
-    // What is wrong with the backup or the object store ends the first node's Job before it changes anything.
-    if (restored === 0 || restored === nodes) await start(kubectl, nodes);
+  } catch (error) {
+    print("A node may have the backup already, so Typesense stays stopped. Repeat the command, with --into-existing.");
+    throw error;
   }
+  // What is wrong with the backup or the object store ends the first node's Job before it changes anything.
+  if (restored === 0 || restored === nodes) await start(kubectl, nodes);
   if (restored === 0) print("Typesense runs again, with the data that it had.");
   else if (restored < nodes) {
     print(

@@ -1,6 +1,6 @@
 import type { KafkaSettings } from "../settings/index.ts";
 import { parseQuantity } from "../settings/quantity.ts";
-import type { LogVolumes } from "../contract/connection.ts";
+import type { LogVolumes } from "./connection.ts";
 
 /** The most bytes that a partition keeps, or 0 if nothing limits it. Kafka deletes only whole segments beyond the retention. */
 export function partitionLimit(kafka: KafkaSettings, config: Readonly<Record<string, string>> = {}): number {

@@ -34,6 +34,8 @@ export class Identity {
   private readonly container: Forms;
   private readonly value: Forms;
   private readonly template: Forms;
+  /** Any provider stands for its cluster, so that one more provider does not make a finding new. */
+  private readonly providers: readonly string[];
 
   constructor(subject: Subject, control: string, occurrence: Occurrence, part: Part, names: GeneratedNames) {
     const formsOf = (text: string | undefined): Forms =>
@@ -46,6 +48,9 @@ export class Identity {
     this.container = formsOf(part.container);
     this.value = formsOf(part.value ?? occurrence.value);
     this.template = formsOf(subject.template?.id);
+    this.providers = [providerName(subject.provider), ...Object.values(subject.cluster ?? {})].map((each) =>
+      names.stable(each),
+    );
     this.objectKeys = [...new Set(namespace)].flatMap((at) =>
       [...new Set([...name, subject.name])].map((each) => objectKeyOf({ namespace: at, kind, name: each })),
     );
@@ -59,7 +64,7 @@ export class Identity {
       value: this.value[2],
       readOnly: part.readOnly,
       digest: part.unchecked === undefined ? undefined : digestOf(part.unchecked, names),
-      provider: names.stable(providerName(subject.provider)),
+      provider: this.providers[0],
     };
   }
 
@@ -87,18 +92,18 @@ export class Identity {
 
   /** What tells it apart from the other violations that an entry accepts, to count them. It has secrets. */
   instanceOf(entry: BaselineEntry): string {
-    const { urn, cluster, name, template } = this.subject;
+    const { urn, cluster = {}, name, template } = this.subject;
     const isVague = (text = "") => text.includes(redacted) || text.includes("*");
     const container = isVague(entry.container) && this.container[0];
     const value = isVague(entry.value) && this.hasValueOf(entry) && this.value[0];
-    return JSON.stringify([urn, cluster, name, template?.spec.path, container, value]);
+    return JSON.stringify([urn, Object.keys(cluster)[0], name, template?.spec.path, container, value]);
   }
 
   private isInExtentOf(entry: BaselineEntry): boolean {
     const { container, parts } = this.occurrence;
     if (entry.provider === undefined)
       return entry.template === this.subject.template?.spec.path && entry.container === container?.name;
-    if (entry.provider !== this.entry.provider || entry.digest !== this.entry.digest) return false;
+    if (!this.providers.includes(entry.provider) || entry.digest !== this.entry.digest) return false;
     if (!fits(entry.template, this.template)) return false;
     // A value of the pod that reaches no container allows less than one that reaches some.
     if (parts?.length === 0) return true;

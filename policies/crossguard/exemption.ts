@@ -26,8 +26,8 @@ export interface Subject extends Pick<
 > {
   /** The object as written; its annotations may exempt it. */
   readonly value?: Value;
-  /** Tells apart findings about the stack itself, which are made once for each cluster. */
-  readonly cluster?: string;
+  /** For a finding about a whole cluster: the names of its providers, by URN. */
+  readonly cluster?: Readonly<Record<string, string>>;
 }
 
 export interface ContainerSubject {

@@ -1,6 +1,6 @@
 import type { Policy } from "@pulumi/policy";
 import type { PackPolicy } from "./policy.ts";
-import { clustersOf, type Clusters } from "../kubernetes/clusters.ts";
+import { clustersOf, providerName, type Clusters } from "../kubernetes/clusters.ts";
 import { checkedObjectsOf } from "../kubernetes/custom-pods.ts";
 import type { KubernetesObject, Resource } from "../kubernetes/objects.ts";
 import type { Subject } from "./exemption.ts";
@@ -51,8 +51,15 @@ export function byCluster(resources: readonly Resource[], reporter: Reporter): C
 }
 
 /** The subject of findings about no single object. */
-export function stackOf(resources: readonly Resource[]): Subject {
+function stackOf(resources: readonly Resource[]): Subject {
   const urn = resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.urn ?? "";
-  const cluster = resources.find(({ type, provider }) => type.startsWith("kubernetes:") && provider)?.provider?.urn;
-  return { kind: "Stack", namespace: undefined, name: "", urn, cluster };
+  return { kind: "Stack", namespace: undefined, name: "", urn };
+}
+
+/** The subject of findings about the cluster of these resources. It goes by the first of its providers' names. */
+export function clusterSubjectOf(resources: readonly Resource[]): Subject {
+  const cluster: Record<string, string> = {};
+  for (const { type, provider } of resources)
+    if (type.startsWith("kubernetes:") && provider?.urn) cluster[provider.urn] = providerName(provider.name);
+  return { ...stackOf(resources), provider: Object.values(cluster).sort()[0], cluster };
 }

@@ -3,7 +3,7 @@ import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import { Reporter, type PolicyFacts } from "../crossguard/report.ts";
 import { levelSchema, schemaOf, weakest, type ViolationLevel } from "../crossguard/settings.ts";
-import { byCluster, stackOf } from "../crossguard/stack-policy.ts";
+import { byCluster, clusterSubjectOf } from "../crossguard/stack-policy.ts";
 import { groupBy } from "../kubernetes/group-by.ts";
 import { NetworkModel } from "./model.ts";
 import { narrowingOf } from "./narrowing.ts";
@@ -53,7 +53,7 @@ export function network(shared: SharedExemptions): PackPolicy {
       for (const resources of byCluster(args.resources, reporter)) {
         // The engine's order varies, and texts that list objects must not: a baseline holds them.
         const model = new NetworkModel(resources.toSorted((a, b) => (a.urn < b.urn ? -1 : 1)));
-        validate(model, reporter, stackOf(resources));
+        validate(model, reporter, clusterSubjectOf(resources));
       }
     },
   };

@@ -1,6 +1,6 @@
 import { stringify } from "yaml";
 import type { Resource } from "../kubernetes/objects.ts";
-import { adopted, blocking } from "./adopting.ts";
+import { adopted, blocking, records } from "./adopting.ts";
 import { inShop, just, podWith, usePack } from "./checking.ts";
 import { secret, unknownText } from "./engine.ts";
 import { app, denyAll, namespace, workload } from "./network-support.ts";
@@ -68,4 +68,27 @@ test("a baseline is for one provider, of any version", () => {
   const config = adopted(pod("default_4_25_0"), just("pod-security"));
   expect(blocking(pod("default_4_34_2"), config)).toEqual([]);
   expect(blocking(pod("live"), config)).toEqual(["hostNamespaces"]);
+});
+
+describe("what depends on objects outside the stack", () => {
+  const strict = just("network", { elsewhere: "mandatory" });
+  const webIn = (context: string) => through(context, { context }, workload("shop", "web"));
+
+  test("names the provider of its cluster", () => {
+    const providers = ["eu", "us"].map((name) => ({ type: "pulumi:providers:kubernetes", name, urn: name, props: {} }));
+    const found = records([...providers, ...webIn("eu"), ...webIn("us")], strict);
+    expect(found.flatMap((each) => (each.type === "finding" ? each.remarks : []))).toEqual([
+      "Provider: eu",
+      "Provider: us",
+    ]);
+  });
+
+  test("is not accepted by the baseline of another cluster", () => {
+    expect(blocking(webIn("us"), adopted(webIn("eu"), strict))).toEqual(["elsewhere"]);
+  });
+
+  test.each(["eu", "us"])("stays accepted beside a new provider for %s", (context) => {
+    const stack = [...through("admin", { context }, namespace("x")), ...webIn("eu")];
+    expect(blocking(stack, adopted(webIn("eu"), strict))).toEqual([]);
+  });
 });

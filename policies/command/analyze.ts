@@ -60,7 +60,13 @@ export function analyze({ state, stack }: Pick<Options, "state" | "stack">, conf
 const requirements = 'a valid configuration, and Pulumi 3.249 or later (3.271 for a configuration with "exceptions").';
 
 function analyzeState(path: string, directory: string): Run {
-  const { content, needsSecrets } = readState(path);
+  const { content, isEmpty, needsSecrets } = readState(path);
+  // A pass would hide that the wrong stack was exported, and --prune would empty the baseline.
+  if (isEmpty) {
+    throw new Error(
+      `${path} was not checked: it has no resources. Export a deployed stack, or check a new one with --preview.`,
+    );
+  }
   const copy = join(directory, "state.json");
   writeFileSync(copy, JSON.stringify(content));
   const { status, events, stderr } = runPulumi(["policy", "analyze", `--file=${copy}`], directory);

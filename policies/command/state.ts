@@ -4,6 +4,7 @@ import { readText } from "./encoding.ts";
 export interface State {
   /** Without the objects that the stack only reads: it cannot repair them, and a preview hides them from policies too. */
   readonly content: object;
+  readonly isEmpty: boolean;
   /** Whether a verdict may depend on an encrypted value. */
   readonly needsSecrets: boolean;
 }
@@ -15,7 +16,11 @@ export function readState(path: string): State {
     if (!isPlainObject(content) || !isPlainObject(content.deployment)) throw new Error('it has no "deployment"');
     const { deployment } = content;
     const resources = ((deployment.resources ?? []) as readonly StateResource[]).filter(({ external }) => !external);
-    return { content: { ...content, deployment: { ...deployment, resources } }, needsSecrets: needSecrets(resources) };
+    return {
+      content: { ...content, deployment: { ...deployment, resources } },
+      isEmpty: resources.length === 0,
+      needsSecrets: needSecrets(resources),
+    };
   } catch (cause) {
     // The parser's message quotes the file, which may have secrets in plain text.
     const problem = cause instanceof SyntaxError ? "it is not valid JSON" : (cause as Error).message;

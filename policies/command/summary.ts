@@ -70,5 +70,7 @@ function tableOf(header: string, groups: Groups): readonly (readonly string[])[]
 function linesOf({ message, details, remarks, isMandatory }: ReportedFinding): readonly string[] {
   const head = `[${isMandatory ? "mandatory" : "advisory"}] ${message}`;
   const rest = [...(message.endsWith(":") || message.includes(redacted) ? details : []), ...remarks];
-  return rest.length === 1 ? [`${head} ${rest[0]}`] : [head, ...rest.map((line) => `  ${line}`)];
+  return rest.length === 1 && remarks.length === 0
+    ? [`${head} ${rest[0]}`]
+    : [head, ...rest.map((line) => `  ${line}`)];
 }

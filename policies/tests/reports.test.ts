@@ -53,6 +53,10 @@ legacy             0          1
 1 mandatory finding, 1 advisory, 1 exempted, 7 accepted by the baseline.`);
 });
 
+test("a remark has its own line", () => {
+  expect(plainTextOf(analysisOf(finding("a", { remarks: ["Provider: eu"] })))).toContain("Pod a\n    Provider: eu\n");
+});
+
 test("names stay text in Markdown", () => {
   const report = markdownOf(analysisOf(finding("a\n</details>", { namespace: "<b>|" })));
   expect(report).toContain("| \\<b\\>\\| | 1 | 0 |");

@@ -93,7 +93,7 @@ test.each([
 
 test.each([
   [["missing.json"], "missing.json was not checked"],
-  [["empty.json"], "has no resources"],
+  [["empty.json"], "has no resources. Export a deployed stack, or check a new one with --preview"],
   [["empty.json", "--config", ""], "--config is empty"],
   [["empty.json", "--baseline"], "add --config"],
   [["empty.json", "--format", "xml"], 'no format "xml"'],

@@ -35,6 +35,13 @@ test.each([
   expect(await check()).toMatchObject({ code });
 });
 
+test("the README's section on existing stacks gives the configuration that its first report needs", async () => {
+  const readme = readFileSync(join(__dirname, "../../README.md"), "utf8");
+  const [, config] = /`(\{.*\})`/.exec(/## An existing stack.*?```/s.exec(readme)?.[0] ?? "") ?? [];
+  pulumi.write("policies.json", config ?? "");
+  expect(await check()).toMatchObject({ code: 1, output: containing("hostPID") });
+});
+
 test("a configuration of version 2 keeps its form", async () => {
   configure({ version: 2, policies: just("pod-security") });
   expect(await check("--baseline")).toMatchObject({ code: 0 });

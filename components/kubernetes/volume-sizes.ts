@@ -1,22 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import { setCommand } from "../settings/commands.ts";
 import { parseQuantity } from "../settings/quantity.ts";
+import { requested, sizeOf } from "./requested-size.ts";
 
-/** A claim; or what an operator makes claims of: CloudNativePG's `Cluster`, Strimzi's `KafkaNodePool`. */
-interface Sized {
-  readonly spec?: {
-    readonly resources?: { readonly requests?: { readonly storage?: string } };
-    readonly storage?: { readonly size?: string; readonly volumes?: readonly { readonly size?: string }[] };
-  };
-}
-
-const requested = (object: object) => (object as Sized).spec?.resources?.requests?.storage;
-
-/** The size of each volume. */
-export const sizeOf = (object: object): string => {
-  const storage = (object as Sized).spec?.storage;
-  return requested(object) ?? storage?.size ?? storage?.volumes?.[0]?.size ?? "0";
-};
+export { sizeOf };
 
 /** Whether volumes would have to shrink, which Kubernetes cannot do. */
 export const shrinks = (before: object, after: object): boolean =>

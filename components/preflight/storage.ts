@@ -4,7 +4,7 @@ import { parseQuantity } from "../settings/quantity.ts";
 import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
 import { error, refused, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
-import { sizeOf } from "../kubernetes/volume-sizes.ts";
+import { sizeOf } from "../kubernetes/requested-size.ts";
 import { liveObject } from "./live.ts";
 
 export interface StorageClass {

@@ -1,4 +1,4 @@
--- What the settings declare, for the functions, and which tables a change of it has added.
+-- What the settings declare, for the functions, and which tables have rows that are in no event.
 create table if not exists debezium.declaration (
   id integer primary key default 1 check (id = 1),
   role name not null,
@@ -7,6 +7,17 @@ create table if not exists debezium.declaration (
   captured text[] not null -- SCHEMA or SCHEMA.TABLE
 );
 
+-- Such as a schema that a migration has dropped and made again.
+create or replace function debezium.unpublished_schemas() returns setof text
+  language sql stable set search_path = pg_catalog, pg_temp as $$
+  select distinct schema
+    from debezium.declaration d join pg_publication p on p.pubname = d.publication,
+         unnest(d.captured || text 'debezium') entry, split_part(entry, '.', 1) schema
+   where not (p.pubinsert and p.pubupdate and p.pubdelete and (p.puballtables or exists (
+     select from pg_publication_namespace s where s.pnpubid = p.oid and s.pnnspid = to_regnamespace(quote_ident(schema))
+   )))
+$$;
+
 -- Debezium reads tables by itself only at its first start. Empty ones are noted too: they may get rows before it has the new list.
 create table if not exists debezium.added_table (id oid primary key);
 insert into debezium.added_table
@@ -14,7 +25,8 @@ select c.oid
   from debezium.declaration former, pg_class c join pg_namespace n on n.oid = c.relnamespace,
        lateral (select array[n.nspname, n.nspname || '.' || c.relname]::text[]) as called (entries)
  where c.relkind in ('r', 'p') and not c.relispartition and c.relpersistence = 'p'
-   and called.entries && string_to_array(:'captured', ' ') and not called.entries && former.captured
+   and called.entries && string_to_array(:'captured', ' ')
+   and (not called.entries && former.captured or n.nspname in (select debezium.unpublished_schemas()))
 on conflict do nothing;
 
 insert into debezium.declaration (role, publication, slot, captured)
@@ -32,4 +44,4 @@ create or replace procedure debezium.send_added_tables()
            'data-collections', array[regexp_replace(n.nspname || '.' || c.relname, '[[:punct:]]', '\\\&', 'g')])
     from added join pg_class c on c.oid = added.id join pg_namespace n on n.oid = c.relnamespace;
 $$;
-revoke all on procedure debezium.send_added_tables from public;
+revoke all on routine debezium.unpublished_schemas, debezium.send_added_tables from public;

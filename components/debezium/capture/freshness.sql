@@ -15,7 +15,10 @@ $$;
 
 create or replace function debezium.note_position() returns void
   language sql set search_path = pg_catalog, pg_temp as $$
-  insert into debezium.wal_position values (now(), pg_current_wal_insert_lsn()) on conflict do nothing;
+  -- A heartbeat says nothing of the commits in a schema that the publication lacks.
+  insert into debezium.wal_position select now(), pg_current_wal_insert_lsn()
+   where not exists (select from pg_namespace where nspname in (select debezium.unpublished_schemas()))
+  on conflict do nothing;
   delete from debezium.wal_position where at < (select debezium.captured_until());
 $$;
 
@@ -41,7 +44,7 @@ end $$;
 create or replace function debezium.cause_of_delay() returns text
   language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 declare
-  logs constant text := 'kubectl logs --namespace nx-search deployment/nx-debezium --tail=100';
+  logs constant text := 'kubectl logs --namespace nx-search --selector app.kubernetes.io/name=debezium --prefix --tail=100';
   guide constant text := 'See docs/change-data-capture.md, "Large migrations"';
   overdue constant timestamptz := now() - interval '30 seconds';
   -- Replicas and Debezium have had enough time to get this far.
@@ -49,9 +52,18 @@ declare
   slot pg_replication_slots;
   awaited record;
   spilled numeric;
+  blockers text;
 begin
   select s.* into slot from pg_replication_slots s join debezium.declaration d on s.slot_name = d.slot;
-  if exists (
+  select string_agg(distinct blocker::text, ', ') into blockers
+    from pg_stat_activity a join debezium.declaration d on a.usename = d.role, unnest(pg_blocking_pids(a.pid)) blocker;
+  if slot.wal_status = 'lost' then
+    return 'the slot is lost';
+  elsif exists (select from pg_namespace where nspname in (select debezium.unpublished_schemas())) then
+    return 'the publication is incomplete';
+  elsif blockers is not null then
+    return format('Debezium waits for a lock of process %s (see pg_stat_activity). End that transaction; do not restart Debezium', blockers);
+  elsif exists (
     select from pg_stat_activity a join debezium.declaration d on a.usename = d.role
      where a.backend_type = 'client backend' and a.xact_start < overdue and a.wait_event is distinct from 'SyncRep'
   ) then
@@ -86,7 +98,8 @@ begin
   elsif exists (select from pg_stat_replication where pid = slot.active_pid and sent_lsn >= due) then
     return 'PostgreSQL has sent them to Debezium, but Kafka has not acknowledged them yet. If this lasts, see why: ' || logs;
   end if;
-  return format('Debezium has %s of WAL left to read. %s', pg_size_pretty(pg_current_wal_lsn() - slot.confirmed_flush_lsn), guide);
+  return format('Debezium has %s of WAL left to read. %s. If that does not shrink, see why: %s',
+    pg_size_pretty(pg_current_wal_lsn() - slot.confirmed_flush_lsn), guide, logs);
 end $$;
 
 revoke all on routine debezium.captured_until, debezium.note_position, debezium.is_late, debezium.await_new_reader,

@@ -1,7 +1,7 @@
 -- A partitioned table's changes and snapshot are events of the table. PostgreSQL publishes the changes as the table's.
 -- Debezium would read the partitions in a snapshot too: cdc_user may read the table, which includes all its rows, but
 -- not a partition by its own name. A partition that is detached is a captured table from then on.
-alter publication :"publication" set (publish_via_partition_root = true);
+alter publication :"publication" set (publish_via_partition_root = true, publish = 'insert, update, delete, truncate');
 
 create or replace function debezium.hide_partitions() returns void
   language plpgsql security definer set search_path = pg_catalog, pg_temp set debezium.reader = :'cdc_user' as $$

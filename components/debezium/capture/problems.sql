@@ -9,11 +9,10 @@ declare
     ' && pulumi up --refresh';
   slot pg_replication_slots;
   kept bigint;
-  schemas name[];
+  oldest text;
   names text;
 begin
   select * into strict declared from debezium.declaration;
-  select array_agg(distinct split_part(entry, '.', 1)) into schemas from unnest(declared.captured) entry;
 
   -- The login.
   if not exists (
@@ -49,15 +48,7 @@ begin
   end if;
 
   -- The publication.
-  select string_agg(schema, ', ' order by schema) into names
-    from unnest(schemas || name 'debezium') schema
-   where not exists (
-     select from pg_publication p
-      where p.pubname = declared.publication and p.pubinsert and p.pubupdate and p.pubdelete
-        and (p.puballtables or exists (
-          select from pg_publication_namespace s where s.pnpubid = p.oid and s.pnnspid = to_regnamespace(quote_ident(schema))
-        ))
-   );
+  select string_agg(schema, ', ' order by schema) into names from debezium.unpublished_schemas() schema;
   if not exists (select from pg_publication where pubname = declared.publication) then
     return next format('the publication %s does not exist: no change reaches Debezium. Repair it: %s',
       declared.publication, repair);
@@ -79,9 +70,14 @@ begin
   end if;
   select setting::bigint * 1024 * 1024 into kept from pg_settings where name = 'max_slot_wal_keep_size' and setting <> '-1';
   if slot.safe_wal_size < kept / 2 then
-    return next format('the replication slot %s retains %s of WAL, and is lost in another %s. Pause bulk writes, and see'
-      ' docs/change-data-capture.md, "Large migrations"', declared.slot,
-      pg_size_pretty(pg_current_wal_lsn() - slot.restart_lsn), pg_size_pretty(greatest(slot.safe_wal_size, 0)));
+    -- The slot keeps the WAL of a transaction until it ends, however far Debezium has read.
+    select format(' The oldest open transaction is that of %s since %s (process %s, %s).', usename, xact_start::timestamptz(0), pid, state)
+      into oldest from pg_stat_activity
+     where backend_xid is not null and usename <> declared.role and slot.confirmed_flush_lsn - slot.restart_lsn > kept / 4
+     order by age(backend_xid) desc limit 1;
+    return next format('the replication slot %s retains %s of WAL, and is lost in another %s.%s Pause bulk writes, and see'
+      ' docs/change-data-capture.md, "Large migrations"', declared.slot, pg_size_pretty(pg_current_wal_lsn() - slot.restart_lsn),
+      pg_size_pretty(greatest(slot.safe_wal_size, 0)), oldest);
   end if;
   if debezium.is_late() then
     return next format('change events are %s s behind: %s',
@@ -99,7 +95,7 @@ begin
   select string_agg(c.oid::regclass::text, ', ' order by c.oid::regclass::text) into names
     from debezium.added_table added join pg_class c on c.oid = added.id;
   if names is not null then
-    return next format('debezium.capture has got %s: rows from before are in no event. When the update has ended, send them:'
+    return next format('capture has got %s: rows from before are in no event. When the update has ended, send them:'
       ' kubectl exec --namespace nx-persistent service/nx-postgresql-primary -- psql --username=postgres --dbname=%s'
       ' --command ''call debezium.send_added_tables()''', names, current_database());
   end if;
@@ -108,7 +104,7 @@ begin
 
   return query
     select format('at %s the replication slot was lost and was created again. All captured tables %s sent again, but what was deleted'
-      ' before is in no event: see docs/operations.md, "A lost slot". When that is done:'
+      ' before is in no event: see docs/change-data-capture.md, "A lost slot". When that is done:'
       ' kubectl exec --namespace nx-persistent service/nx-postgresql-primary -- psql --username=postgres --dbname=%s'
       ' --command ''delete from debezium.lost_slot''', max(noticed)::timestamptz(0),
       case when exists (select from debezium.snapshot_request) then 'are being' else 'were' end, current_database())

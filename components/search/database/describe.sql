@@ -110,7 +110,13 @@ create or replace function debezium.search_describe(documents text, linked text[
     )),
     'storage', md5(concat(
       left(pg_walfile_name(pg_current_wal_lsn()), 8),
-      array(select relfilenode from pg_class where oid = any (array(select oid from families)) order by 1)
+      array(select relfilenode from pg_class where oid = any (array(select oid from families)) order by 1),
+      array(
+        select s.oid from pg_publication_namespace s join pg_publication p on p.oid = s.pnpubid
+         where p.pubinsert and p.pubupdate and p.pubdelete
+           and s.pnnspid in (select relnamespace from pg_class where oid = any (array(select oid from families)))
+         order by 1
+      )
     )),
     'slot', (select mark from debezium.search_slot)
   );

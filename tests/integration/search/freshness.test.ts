@@ -1,5 +1,6 @@
 /** The measure of freshness on a real slot. pg_recvlogical stands in for Debezium's connection. */
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
+import { readFileSync } from "node:fs";
 import { databaseCheck } from "../../../components/debezium/capture/pods.ts";
 import { fields, RunningSearch, soon } from "./running.ts";
 
@@ -67,6 +68,17 @@ describe("while heartbeats go on and nothing comes through the slot", () => {
     waitForSlots("");
   });
 
+  test("the holder of a lock that Debezium waits for is named", async () => {
+    await search.app.query("begin; lock sale.items");
+    const holder = primary.sql(
+      "select pid from pg_locks where mode = 'AccessExclusiveLock' and relation = 'sale.items'::regclass",
+    );
+    const snapshot = (await search.database.connect("cdc_user")).query("table sale.items");
+    await soon(() => expect(problems()).toContain(`waits for a lock of process ${holder} `));
+    await search.app.query("commit");
+    await snapshot;
+  });
+
   test("a large transaction is named once it has committed", async () => {
     await search.app.query("create table public.large (note text)");
     await search.app.query("begin; insert into public.large select repeat('x', 1000) from generate_series(1, 80000)");
@@ -83,4 +95,43 @@ describe("while heartbeats go on and nothing comes through the slot", () => {
     await search.ready();
     expect(check()).toEqual({ code: 0, output: "" });
   });
+});
+
+test("a schema that has left the publication is not fresh, and its repair leaves no row out", async () => {
+  primary.sql("alter publication nx_cdc drop tables in schema sale");
+  const since = primary.sql("select now()");
+  await soon(() => primary.sql(`select at > '${since}'::timestamptz + '8 s' from debezium.heartbeat`) === "t");
+  expect(primary.sql(`select debezium.captured_until() <= '${since}'`)).toBe("t");
+  // Without the trigger that stands in for Debezium.
+  primary.sql("set session_replication_role = replica; insert into sale.items values (1, 'missed')");
+  search.database.prepareCapture();
+  expect(problems()).toContain("sale.items: rows from before are in no event");
+  await soon(async () => expect(await search.documents("items")).toEqual({ 1: { name: "missed" } }));
+  primary.sql("call debezium.send_added_tables()");
+  await soon(() => expect(check()).toEqual({ code: 0, output: "" }));
+});
+
+test("the application can run the page's backfill as printed", async () => {
+  const page = readFileSync(new URL("../../../docs/change-data-capture.md", import.meta.url), "utf8");
+  await search.app.query(
+    "create table sale.orders as select id, '' as currency from generate_series(0, 999999, 999) id",
+  );
+  await search.app.query(/## Large migrations.*?```sql(.*?)```/s.exec(page)?.[1] ?? "");
+  expect(primary.sql("select distinct currency from sale.orders")).toBe("VND");
+});
+
+test("an open transaction that keeps the slot's WAL is named, and so is the loss of the slot", async () => {
+  const write = (segments: number) =>
+    primary.sql(`select pg_logical_emit_message(false, '', ''), pg_switch_wal() from generate_series(1, ${segments})`);
+  await search.app.query("begin; delete from sale.items");
+  write(6);
+  primary.sql("alter system set max_slot_wal_keep_size = '64MB'");
+  primary.sql("select pg_reload_conf()");
+  await soon(() =>
+    expect(problems()).toMatch(/oldest open transaction is that of nx_seller_operator .*idle in transaction/),
+  );
+  search.isSlotHeld = true;
+  await elapse(100);
+  primary.sql("checkpoint");
+  expect(problems()).toContain("s behind: the slot is lost");
 });

@@ -55,6 +55,11 @@ export class SearchDatabase {
     succeeded(primary.script("init-primary.sh", ...options));
     primary.start("start-primary.sh", ...options);
     await primary.until(() => primary.sql("select 1") === "1");
+    this.prepareCapture();
+  }
+
+  /** Runs the init Job of change data capture. */
+  prepareCapture(): void {
     const captured = ["CAPTURED_SCHEMAS=public sale", "CAPTURED=public sale", "PUBLICATION=nx_cdc", "SLOT=nx_debezium"];
     this.#job("debezium/capture", ...captured, `APP_USER=${application}`);
   }

@@ -71,7 +71,7 @@ export interface Description {
   readonly unstable: readonly string[];
   /** Digest of the views and of the functions that they call. */
   readonly definition: string;
-  /** Digest of the timeline and of the tables' files. A promotion, a rewritten table and a truncated partition change it. */
+  /** Changes with a promotion, a rewritten table, a truncated partition, and a schema that leaves or joins the publication. */
   readonly storage: string;
   /** Changes when the replication slot is created again. */
   readonly slot: string;

@@ -2,16 +2,17 @@ import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { clientsOf, type ClientsSettings } from "./settings/clients.ts";
 import type { Settings } from "./settings/index.ts";
+import type { ByStore } from "./settings/store-names.ts";
 import type { Credential } from "./contract/credential.ts";
 import { commonLabels } from "./contract/names.ts";
 import { reconcilers, type ReconciledStore } from "./contract/reconcilers.ts";
 import type { KafkaStore, Store } from "./contract/stores.ts";
 import type { LiveLayer } from "./ownership/live-layer.ts";
 import { declaredTimeouts } from "./postgresql/parameters.ts";
-import { redisVariables } from "./redis/redis.ts";
+import { PostgresqlReconcile, type PostgresqlReconcileArgs } from "./postgresql/reconcile/reconcile.ts";
+import { redisVariables, type Redis } from "./redis/redis.ts";
 import { merged } from "./shared-config.ts";
-import { observedObject, observedPrimary, readyPods } from "./update/observed.ts";
-import type { ObservedObjects } from "./update/repairs.ts";
+import { TypesenseKeys, type TypesenseKeysArgs } from "./typesense/keys/keys.ts";
 
 const secretOf = (client: string) => `nx-client-${client}`;
 
@@ -44,9 +45,21 @@ export async function findPublished(cluster: Pick<LiveLayer, "read">, clients: C
   return (await Promise.all(found)).flat();
 }
 
-export const isReconciledPrimary = (observed: ObservedObjects, settings: Settings): boolean =>
-  observedObject(observed, "Job", reconcilers.postgresql.name) !== undefined &&
-  readyPods(observedPrimary(observed, settings)) > 0;
+/** The clients' logins in the stores that do not make them themselves, and the clients' Secrets. */
+export function createClients(
+  layer: PostgresqlReconcileArgs &
+    TypesenseKeysArgs & { kafka: KafkaStore; redis: Redis; published: readonly string[] },
+  opts: pulumi.ComponentResourceOptions,
+): void {
+  const { reconciled, settings, published } = layer;
+  const logins = {
+    postgresql: reconciled.includes("postgresql") && new PostgresqlReconcile(layer, opts),
+    redis: layer.redis,
+    typesense: reconciled.includes("typesense") && new TypesenseKeys(layer, opts),
+  };
+  const { clients } = settings;
+  if (Object.keys(clients).length > 0) new ClientSecrets("clients", { clients, layer, logins, published }, opts);
+}
 
 interface Logins extends pulumi.Resource {
   readonly logins: readonly Credential[];
@@ -54,7 +67,7 @@ interface Logins extends pulumi.Resource {
   readonly loginsReady?: readonly pulumi.Resource[];
 }
 
-export interface ClientSecretsArgs {
+interface ClientSecretsArgs {
   readonly clients: ClientsSettings;
   readonly layer: Readonly<Record<ReconciledStore, Store>> & { readonly kafka: KafkaStore };
   /** False for a store without clients. */
@@ -66,7 +79,7 @@ export interface ClientSecretsArgs {
 type Variables = Readonly<Record<string, pulumi.Input<string>>>;
 
 /** The variables of a login in each store. They replace those of the shared login. */
-const loginVariables: Readonly<Record<ReconciledStore | "kafka", (login: Credential) => Variables>> = {
+const loginVariables: ByStore<(login: Credential) => Variables> = {
   postgresql: ({ username, password }) => ({
     APP_ENV_POSTGRES_USERNAME: username,
     APP_ENV_POSTGRES_PASSWORD: password,
@@ -81,7 +94,7 @@ const loginVariables: Readonly<Record<ReconciledStore | "kafka", (login: Credent
  * passwords go to it and to the stores at the same time: after a failure Pulumi starts no further step, so whichever waited would keep
  * the old ones.
  */
-export class ClientSecrets extends pulumi.ComponentResource {
+class ClientSecrets extends pulumi.ComponentResource {
   constructor(
     name: string,
     { clients, layer, logins, published }: ClientSecretsArgs,

@@ -8,7 +8,7 @@ import { isInline } from "./cluster/kubeconfig-files.ts";
 import { Refusal } from "./contract/messages.ts";
 import { readSettings } from "./settings/index.ts";
 import { applyMergePatch, type Mapping } from "./settings/merge-patch.ts";
-import type { SettingsInput } from "./settings/schema.ts";
+import type { SettingsInput } from "./settings/input.ts";
 
 /** Every key is optional, because the stack's configuration may have it. */
 type Inputs<T> = {

@@ -27,27 +27,22 @@ export const namespacesOf = (settings: Settings): readonly Namespace[] => [
   ...operatorNamespacesOf(settings),
 ];
 
-export const operatorNamespacesOf = (settings: Settings): readonly Namespace[] => [
+const operatorNamespacesOf = (settings: Settings): readonly Namespace[] => [
   ...(installsOperators(settings) ? [operatorsNamespace] : []),
   ...(installsStrimzi(settings) ? [strimziNamespace] : []),
   ...(installsCertManager(settings) ? [certManagerNamespace] : []),
 ];
 
-export interface NamespacesArgs {
-  readonly names: readonly Namespace[];
-  /** Refuse to delete the namespaces: deleting one deletes everything in it. */
-  readonly protect: boolean;
-}
-
 /** The namespaces of this program, labeled for restricted Pod Security. */
 export class Namespaces extends pulumi.ComponentResource {
-  constructor(name: string, args: NamespacesArgs, opts?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, settings: Settings, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Namespaces", name, {}, opts);
-    for (const namespace of args.names) {
+    const { givenNamespaces, protect } = settings.cluster;
+    for (const namespace of givenNamespaces ? operatorNamespacesOf(settings) : namespacesOf(settings)) {
       new k8s.core.v1.Namespace(
         namespace,
         { metadata: { name: namespace, labels: { ...commonLabels, ...podSecurityLabels } } },
-        { parent: this, protect: args.protect },
+        { parent: this, protect },
       );
     }
     this.registerOutputs();

@@ -1,19 +1,17 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { SharedVariables } from "./contract/stores.ts";
+import type { ByStore } from "./settings/store-names.ts";
+import type { Store } from "./contract/stores.ts";
 import { configMap, opaqueSecret } from "./kubernetes/objects.ts";
-
-export interface SharedConfigArgs {
-  readonly stores: readonly SharedVariables[];
-}
 
 /** Connection variables of the backend services: `shared-config` and `nx-shared-secret` in `nx-backend`. */
 export class SharedConfig extends pulumi.ComponentResource {
-  constructor(name: string, { stores }: SharedConfigArgs, opts?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, stores: ByStore<Store>, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:SharedConfig", name, {}, opts);
     const own = { parent: this };
     const place = { namespace: "nx-backend" } as const;
-    configMap("shared-config", place, merged(stores.map(({ plain }) => plain)), own);
-    opaqueSecret("nx-shared-secret", place, merged(stores.map(({ secret }) => secret)), own);
+    const variables = Object.values(stores).map(({ sharedVariables }) => sharedVariables);
+    configMap("shared-config", place, merged(variables.map(({ plain }) => plain)), own);
+    opaqueSecret("nx-shared-secret", place, merged(variables.map(({ secret }) => secret)), own);
     this.registerOutputs();
   }
 }

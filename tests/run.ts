@@ -30,7 +30,7 @@ With arguments, or with CI set, a tier that cannot run fails.
   full         all tiers with all suites
   lint         formatting, ESLint, types. Needs only Node
   unit         unit tests and golden files. Needs only Node
-  linters      shellcheck, actionlint, promtool: from PATH, or downloaded on Debian as root
+  linters      shellcheck, ruff, mypy, actionlint, promtool: from PATH, or downloaded on Debian as root
   integration  scripts and clients against real servers. Needs Debian and root
   e2e          the suites, each on a new embedded cluster. Needs Debian and root. A NAME is a suite, a part of a file
                name in tests/e2e, or "policies"; after "production", a part of a file name in tests/e2e/production

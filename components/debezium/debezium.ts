@@ -1,20 +1,19 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import type { DebeziumSettings, NodePool } from "../settings/index.ts";
-import type { ClusterApi } from "../cluster/api.ts";
 import { connectionTo, type Check, type Connection } from "../contract/connection.ts";
-import type { Credential } from "../contract/credential.ts";
 import type { CaptureStore, KafkaStore, PostgresqlStore } from "../contract/stores.ts";
 import { checksum, readFiles } from "../kubernetes/config-files.ts";
 import { initJob } from "../kubernetes/init-job.ts";
 import { configMap, disruptionBudget, metadataOf, opaqueSecret } from "../kubernetes/objects.ts";
 import { restrictedPod } from "../kubernetes/pod.ts";
 import { service } from "../kubernetes/service.ts";
+import { captureUser } from "../contract/names.ts";
+import { usesSearch } from "../settings/search.ts";
+import type { StoreContext } from "../store/context.ts";
 import { ChangeDataCapture } from "./capture/change-data-capture.ts";
 import { databaseCheck } from "./capture/pods.ts";
 import { debezium } from "./endpoint.ts";
 import {
-  capturedSchemas,
   connector,
   connectorConfig,
   databaseSecret,
@@ -26,19 +25,9 @@ import {
 } from "./pods.ts";
 import { restartStalledWorkers } from "./stalled-workers.ts";
 
-export interface DebeziumArgs {
-  readonly api: ClusterApi;
-  readonly settings: DebeziumSettings;
-  readonly image: string;
-  readonly pools: { readonly stateful: NodePool; readonly default: NodePool };
+export interface DebeziumArgs extends StoreContext {
   readonly postgresql: PostgresqlStore;
-  /** Image with the PostgreSQL clients. */
-  readonly postgresqlImage: string;
   readonly kafka: KafkaStore;
-  /** A user of this Kafka, with its Secret in `nx-search`. */
-  readonly kafkaUser: Credential;
-  /** Whether a consumer needs events within a fraction of a second. */
-  readonly isUrgent: boolean;
 }
 
 /** Debezium: captures changes of the application's tables and writes them to one Kafka topic per table. */
@@ -48,23 +37,15 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
 
   constructor(name: string, args: DebeziumArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Debezium", name, {}, opts);
-    const { settings, image, pools, kafka, kafkaUser } = args;
+    const { pools, kafka } = args;
+    const settings = args.settings.debezium;
+    const image = args.image("debezium");
+    const kafkaUser = kafka.user(captureUser);
     const own = { parent: this };
     const { namespace, port } = debezium;
     const metadata = metadataOf(debezium.name, debezium);
 
-    const { role, prepared } = new ChangeDataCapture(
-      `${name}-capture`,
-      {
-        postgresql: args.postgresql,
-        schemas: capturedSchemas(settings),
-        captured: settings.capture,
-        passwordVersion: settings.passwordVersion.cdc_user,
-        image: args.postgresqlImage,
-        pool: pools.default,
-      },
-      own,
-    );
+    const { role, prepared } = new ChangeDataCapture(`${name}-capture`, args, own);
     const login = opaqueSecret(databaseSecret, debezium, { username: role.username, password: role.password }, own);
 
     const { "connect-distributed.properties": template, ...others } = readFiles(import.meta.dirname, [
@@ -83,7 +64,7 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
       "connect-distributed.properties": workerProperties(template, settings, kafka),
     };
     const registered = {
-      "connector.json": `${JSON.stringify(connectorConfig(settings, args.postgresql, args.isUrgent), undefined, 2)}\n`,
+      "connector.json": `${JSON.stringify(connectorConfig(settings, args.postgresql, usesSearch(args.settings)), undefined, 2)}\n`,
     };
     // After the Job, so that it never names tables which the database has refused: the next preview compares with it.
     const afterJob = { ...own, dependsOn: [prepared] };
@@ -145,8 +126,8 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
 }
 
 /** A check that runs where the database has a client; none if it has no client in a pod. */
-function checkOfDatabase({ connections, primary, superuser, database }: PostgresqlStore): Check[] {
+function checkOfDatabase({ connections, primary, database }: PostgresqlStore): Check[] {
   const { client, namespace } = connections.find(({ host }) => host === primary.host) ?? {};
   if (!client || !namespace) return [];
-  return [{ namespace, ...client, command: databaseCheck(superuser.username, database) }];
+  return [{ namespace, ...client, command: databaseCheck(database) }];
 }

@@ -1,5 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClientOf } from "../settings/clients.ts";
+import type { Settings } from "../settings/index.ts";
+import { usesSearch } from "../settings/search.ts";
+import { captureUser, searchUser } from "../contract/names.ts";
 import { CredentialSecret, type CredentialSecretArgs } from "../passwords/credential-secret.ts";
 
 /** SASL mechanism of clients. */
@@ -26,6 +29,14 @@ export const clientUser = ({ name, passwordVersion }: ClientOf<"kafka">): KafkaU
   namespace: "nx-broker",
   passwordVersion,
 });
+
+/** The users of Debezium, and of those who only read its events. */
+export function ownUsers(settings: Settings): { capture: KafkaUserArgs; readers: KafkaUserArgs[] } {
+  const versions = { ...settings.debezium.passwordVersion, ...settings.search.passwordVersion };
+  const user = (username: keyof typeof versions) =>
+    ({ username, namespace: "nx-search", passwordVersion: versions[username] }) as const;
+  return { capture: user(captureUser), readers: usesSearch(settings) ? [user(searchUser)] : [] };
+}
 
 /** A user's generated password, and its Secret for clients (keys named as in Strimzi and Kafka's client options). */
 export class KafkaUser extends CredentialSecret {

@@ -3,8 +3,6 @@ import { setCommand } from "../settings/commands.ts";
 import { parseQuantity } from "../settings/quantity.ts";
 import { requested, sizeOf } from "./requested-size.ts";
 
-export { sizeOf };
-
 /** Whether volumes would have to shrink, which Kubernetes cannot do. */
 export const shrinks = (before: object, after: object): boolean =>
   (parseQuantity(sizeOf(after)) ?? 0) < (parseQuantity(sizeOf(before)) ?? 0);

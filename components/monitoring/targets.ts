@@ -1,6 +1,5 @@
 import { usesSearch } from "../settings/search.ts";
 import { only, type Endpoint } from "../contract/endpoint.ts";
-import { serviceHost } from "../contract/names.ts";
 import { kafkaExporter } from "../kafka/statefulset/endpoint.ts";
 import { exporter as strimziExporter, nodeMetrics } from "../kafka/strimzi/endpoints.ts";
 import { certManagerController, strimzi } from "../operators/endpoints.ts";
@@ -9,7 +8,8 @@ import { database, poolers } from "../postgresql/cloudnative-pg/endpoints.ts";
 import { pgbouncerExporter, postgresqlExporter } from "../postgresql/statefulset/exporters/endpoints.ts";
 import { redisExporter } from "../redis/endpoint.ts";
 import { searchWorkers } from "../search/endpoint.ts";
-import { typesense, typesenseExporter } from "../typesense/endpoint.ts";
+import { typesense, typesenseExporter, urlOf } from "../typesense/endpoint.ts";
+import { ofAllStores } from "../settings/store-names.ts";
 
 /** What Prometheus reads. */
 export interface Target {
@@ -57,20 +57,22 @@ const operators = (settings: TargetSettings): readonly Target[] => [
     : []),
 ];
 
-const health = `http://${serviceHost("nx-typesense", typesense.namespace)}:${typesense.ports.http}/health`;
+const typesenseHealth: Target = {
+  name: "typesense-exporter",
+  endpoint: typesenseExporter,
+  of: "Typesense's health",
+  path: "/probe",
+  params: { module: "typesense", target: `${urlOf(typesense.host)}/health` },
+};
 
 /** Everything that Prometheus reads with these settings. */
 export const targets = (settings: TargetSettings): readonly Target[] => [
-  ...postgresql(settings),
-  { name: "redis-exporter", endpoint: redisExporter, of: "Redis' nodes" },
-  ...kafka(settings),
-  {
-    name: "typesense-exporter",
-    endpoint: typesenseExporter,
-    of: "Typesense's health",
-    path: "/probe",
-    params: { module: "typesense", target: health },
-  },
+  ...ofAllStores<Target>({
+    postgresql: postgresql(settings),
+    redis: [{ name: "redis-exporter", endpoint: redisExporter, of: "Redis' nodes" }],
+    kafka: kafka(settings),
+    typesense: [typesenseHealth],
+  }),
   ...(usesSearch(settings) ? [{ name: "search-worker", endpoint: searchWorkers, of: "the search workers" }] : []),
   ...operators(settings),
 ];

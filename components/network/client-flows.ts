@@ -1,4 +1,5 @@
 import { clientsOf, type ClientSettings, type ClientsSettings } from "../settings/clients.ts";
+import type { ByStore, StoreName } from "../settings/store-names.ts";
 import { backend, only, type Endpoint } from "../contract/endpoint.ts";
 import { isOwnNamespace } from "../contract/names.ts";
 import type { ReconciledStore } from "../contract/reconcilers.ts";
@@ -25,19 +26,14 @@ function flowOf({ name, namespace, podLabels: pods, egressPolicy }: Client, to: 
 }
 
 /** From each of the setting `clients` to the ports where it logs in. All pods of `nx-backend` reach these anyway. */
-export const clientFlows = (clients: ClientsSettings, { poolers, brokers }: ClientEnds): readonly Flow[] =>
-  (
-    [
-      ["postgresql", poolers],
-      ["redis", only(redis, "redis")],
-      ["kafka", brokers],
-      ["typesense", typesense],
-    ] as const
-  ).flatMap(([store, to]) =>
+export function clientFlows(clients: ClientsSettings, { poolers, brokers }: ClientEnds): readonly Flow[] {
+  const ends: ByStore<Endpoint> = { postgresql: poolers, redis: only(redis, "redis"), kafka: brokers, typesense };
+  return (Object.keys(ends) as StoreName[]).flatMap((store) =>
     clientsOf(clients, store)
       .filter(({ namespace }) => namespace !== backend.namespace)
-      .map((client) => flowOf(client, to, store)),
+      .map((client) => flowOf(client, ends[store], store)),
   );
+}
 
 /** Redis' Job has the labels, and so the connections, of its init Job. */
 export function reconcilerFlows(stores: readonly ReconciledStore[], { primary }: ClientEnds): readonly Flow[] {

@@ -1,18 +1,15 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import type { Settings } from "../settings/index.ts";
 import { commonLabels, type Namespace } from "../contract/names.ts";
 import { storeCheck } from "../postgresql/cloudnative-pg/endpoints.ts";
+import type { StoreContext } from "../store/context.ts";
 import type { Flow } from "./flow.ts";
+import { flows as allowedFlows } from "./flows.ts";
 import { basePolicies, foreignDnsPolicies, policiesFor, type Policy } from "./policies.ts";
 
-export interface NetworkArgs {
+export interface NetworkArgs extends StoreContext {
   /** The namespaces of this program. */
   readonly namespaces: readonly Namespace[];
-  /** All allowed connections. Everything else is denied. */
-  readonly flows: readonly Flow[];
-  /** Where all pods resolve names. */
-  readonly dns: Settings["cluster"]["dns"];
 }
 
 const isToObjectStore = (flow: Flow) => "egress" in flow && flow.egress.endsWith("-to-object-store");
@@ -24,8 +21,10 @@ export class Network extends pulumi.ComponentResource {
   /** Makes the policies that lead to an object store which has a check, when that has passed. */
   readonly allowStore: (checked: pulumi.Resource) => readonly pulumi.Resource[];
 
-  constructor(name: string, { namespaces, flows, dns }: NetworkArgs, opts?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, { namespaces, settings, reconciled }: NetworkArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Network", name, {}, opts);
+    const { dns } = settings.cluster;
+    const flows = allowedFlows(settings, reconciled);
     const make = (policies: readonly Policy[], dependsOn: pulumi.Resource[]) =>
       policies.map(
         (policy) =>

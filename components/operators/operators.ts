@@ -1,6 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi } from "../cluster/api.ts";
+import { withRegistry } from "../settings/images.ts";
 import type { Settings } from "../settings/index.ts";
 import { commonLabels, operatorsNamespace } from "../contract/names.ts";
 import { barmanCloudObjects } from "./barman-cloud.ts";
@@ -16,8 +17,6 @@ export interface OperatorsArgs {
   /** The manifests of the operators to install; undefined if there are none. */
   readonly manifests: Manifests | undefined;
   readonly settings: Settings;
-  /** An image's reference in the registry or mirror. */
-  readonly image: (reference: string) => string;
   readonly api: ClusterApi;
 }
 
@@ -32,8 +31,9 @@ export class Operators extends pulumi.ComponentResource {
 
   constructor(name: string, args: OperatorsArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Operators", name, {}, opts);
-    const { manifests = {}, image, api } = args;
+    const { manifests = {}, api } = args;
     const { operators: settings, images, nodePools } = args.settings;
+    const image = (reference: string) => withRegistry(images, reference);
     const pool = nodePools.default;
     // Also without operators: the update that removes them runs it.
     const refusal = refuseRemoval(api);

@@ -1,5 +1,6 @@
 import type { ClusterApi } from "../cluster/api.ts";
 import { captureUser, namespaces, searchUser, type Namespace } from "../contract/names.ts";
+import { ofAllStores, type ByStore } from "../settings/store-names.ts";
 
 interface Secret {
   readonly metadata: { readonly name: string };
@@ -22,17 +23,17 @@ const places: Readonly<Record<string, Place>> = {
 const ownUser = `(${captureUser}|${searchUser})`.replaceAll(".", "\\.");
 
 /** With these, the applications log in: they are where others have made the Secrets of the stores. */
-const variables: readonly (readonly [resource: RegExp, variable: string])[] = [
-  [/^nx-postgresql-app-secret-/, "APP_ENV_POSTGRES_PASSWORD"],
-  [/^nx-redis-password$/, "APP_ENV_CACHE_REDIS_PASSWORD"],
-  [new RegExp(`^nx-kafka-user-(?!${ownUser}-password$)nx\\.`), "APP_ENV_KAFKA_SASL_PASSWORD"],
-  [/^nx-typesense-secret-password$/, "APP_ENV_TYPESENSE_API_KEY"],
-];
+const variables: ByStore<readonly [resource: RegExp, variable: string]> = {
+  postgresql: [/^nx-postgresql-app-secret-/, "APP_ENV_POSTGRES_PASSWORD"],
+  redis: [/^nx-redis-password$/, "APP_ENV_CACHE_REDIS_PASSWORD"],
+  kafka: [new RegExp(`^nx-kafka-user-(?!${ownUser}-password$)nx\\.`), "APP_ENV_KAFKA_SASL_PASSWORD"],
+  typesense: [/^nx-typesense-secret-password$/, "APP_ENV_TYPESENSE_API_KEY"],
+};
 
 const placeOf = (resource: string): Place =>
   places[resource] ?? { secret: resource.replace(/-password$/, ""), key: "password" };
 
-const variableOf = (resource: string) => variables.find(([pattern]) => pattern.test(resource))?.[1];
+const variableOf = (resource: string) => Object.values(variables).find(([pattern]) => pattern.test(resource))?.[1];
 
 /** The places of a password, for people. */
 export function describePlaces(resource: string): string {
@@ -43,12 +44,16 @@ export function describePlaces(resource: string): string {
 }
 
 /** Where the Secrets of each name belong. Others copy them to further namespaces, and a copy may be out of date. */
-const homes: readonly (readonly [secret: RegExp, namespace: Namespace])[] = [
-  [/^nx-postgresql-/, "nx-persistent"],
-  [new RegExp(`^nx-typesense-|^nx-kafka-user-${ownUser}$`), "nx-search"],
-  [/^nx-shared-secret$|^nx-kafka-user-(?!nx\.)/, "nx-backend"],
-  [/^nx-(redis|kafka)-/, "nx-broker"],
-];
+const homes = ofAllStores<readonly [secret: RegExp, namespace: Namespace]>({
+  postgresql: [[/^nx-postgresql-/, "nx-persistent"]],
+  redis: [[/^nx-redis-/, "nx-broker"]],
+  kafka: [
+    [new RegExp(`^nx-kafka-user-${ownUser}$`), "nx-search"],
+    [/^nx-kafka-user-(?!nx\.)/, "nx-backend"],
+    [/^nx-kafka-/, "nx-broker"],
+  ],
+  typesense: [[/^nx-typesense-/, "nx-search"]],
+}).concat([[/^nx-shared-secret$/, "nx-backend"]]);
 
 /** The values of a password, by where they are. */
 export interface FoundPassword {

@@ -1,4 +1,5 @@
-import { settingOfClaim, shrinks, sizeOf } from "../kubernetes/volume-sizes.ts";
+import { sizeOf } from "../kubernetes/requested-size.ts";
+import { settingOfClaim, shrinks } from "../kubernetes/volume-sizes.ts";
 import { setCommand } from "../settings/commands.ts";
 import type { Succession } from "./takeover-plan.ts";
 

@@ -52,6 +52,6 @@ export const endTakeover = (api: ClusterApi, { slots }: HandMade): pulumi.Resour
     await log.info(`dropping the replication slots ${names} of former connectors, unless they are active`);
     await api.execute(place, {
       purpose: "drop the replication slots of former connectors",
-      argv: [...psql, "--username=postgres", "--dbname=postgres", `--command=${drop}`],
+      argv: [...psql, "--dbname=postgres", `--command=${drop}`],
     });
   });

@@ -5,6 +5,7 @@ import { kafka } from "../kafka/statefulset/endpoint.ts";
 import { cluster, controllers, pools } from "../kafka/strimzi/endpoints.ts";
 import { podCount, redis } from "../redis/endpoint.ts";
 import { typesense } from "../typesense/endpoint.ts";
+import { ofAllStores } from "../settings/store-names.ts";
 import { expendable } from "./nodes.ts";
 
 /** Pods with one template. */
@@ -64,11 +65,13 @@ export function replicatedStores(settings: Settings): readonly ReplicatedStore[]
     resources,
   });
   const { replicas } = settings.typesense;
-  return [
-    kafkaStore(settings.kafka),
-    ...(replicas > 1 ? [inStatefulSet("Typesense", typesense, size(replicas, settings.typesense))] : []),
-    ...(settings.redis.replicasPerMaster > 0
-      ? [inStatefulSet("Redis", redis, size(podCount(settings.redis), settings.redis))]
-      : []),
-  ];
+  return ofAllStores({
+    postgresql: [],
+    kafka: [kafkaStore(settings.kafka)],
+    typesense: replicas > 1 ? [inStatefulSet("Typesense", typesense, size(replicas, settings.typesense))] : [],
+    redis:
+      settings.redis.replicasPerMaster > 0
+        ? [inStatefulSet("Redis", redis, size(podCount(settings.redis), settings.redis))]
+        : [],
+  });
 }

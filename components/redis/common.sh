@@ -32,10 +32,25 @@ content() {
   printf '%s' "$line"
 }
 
-# ask PASSWORD-FILE ARGUMENTS: runs redis-cli, for commands that answer immediately. The password is in no command line.
-ask() {
-  REDISCLI_AUTH=$(content "$1")
+# exec_client SECONDS PASSWORD-FILE ARGUMENTS: replaces the shell with redis-cli, which has no time limit if SECONDS is empty. The
+# password is in no command line.
+exec_client() {
+  seconds=$1 REDISCLI_AUTH=$(content "$2")
   export REDISCLI_AUTH
-  shift
-  timeout 5 redis-cli -p "$PORT" "$@"
+  shift 2
+  set -- redis-cli -p "$PORT" "$@"
+  [ -z "$seconds" ] || set -- timeout "$seconds" "$@"
+  exec "$@"
 }
+
+# ask PASSWORD-FILE ARGUMENTS: for commands that answer immediately.
+ask() {
+  (exec_client 5 "$@")
+}
+
+# ask_within SECONDS ARGUMENTS: for those that take their time.
+ask_within() (
+  seconds=$1
+  shift
+  exec_client "$seconds" "$mounted_password" "$@"
+)

@@ -1,7 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
-import type { ClientOf } from "../settings/clients.ts";
-import type { RedisSettings, Settings } from "../settings/index.ts";
+import { clientsOf } from "../settings/clients.ts";
 import { connectionTo, credentialFor, type Connection } from "../contract/connection.ts";
 import { inUri, type Credential } from "../contract/credential.ts";
 import type { RedisStore, SharedVariables } from "../contract/stores.ts";
@@ -10,13 +9,12 @@ import { initJob } from "../kubernetes/init-job.ts";
 import { configMap, opaqueSecret } from "../kubernetes/objects.ts";
 import { service } from "../kubernetes/service.ts";
 import { statefulSet } from "../kubernetes/stateful-set.ts";
-import type { VolumeClaims } from "../kubernetes/volume-claims.ts";
-import type { Destination } from "../object-store/transfer.ts";
 import { ClientLogin } from "../passwords/client-login.ts";
 import { generatedPassword } from "../passwords/generated-password.ts";
+import { backupDestination, type BackupContext } from "../store/context.ts";
 import { RedisBackups } from "./backup/redis-backups.ts";
 import { podCount, redis } from "./endpoint.ts";
-import { MetricsLogin, metricsPermissions, redisExporters, type RedisExporterArgs } from "./exporter.ts";
+import { MetricsLogin, metricsPermissions, redisExporters } from "./exporter.ts";
 import { clientPermissions, loginsFile, loginsJob } from "./logins/logins.ts";
 import { clusterCheck, declaration, durability, initName, jobPod, nodeAddresses, nodePod } from "./pods.ts";
 
@@ -25,20 +23,6 @@ import { clusterCheck, declaration, durability, initName, jobPod, nodeAddresses,
  * it has lost its volume or keeps the masters apart. Pods have them all in /scripts.
  */
 const read = (folder: string, ...names: string[]) => readFiles(path.join(import.meta.dirname, folder), names);
-
-export interface RedisArgs {
-  readonly settings: RedisSettings;
-  readonly image: string;
-  /** `stateful` is for the nodes, `default` for the Job. */
-  readonly pools: Settings["nodePools"];
-  readonly volumeClaims: VolumeClaims;
-  /** Where backups go, and the image that copies them. @default no backups */
-  readonly backups?: Destination;
-  /** @default no metrics */
-  readonly exporter?: RedisExporterArgs;
-  /** Empty once the last one is removed. @default there never was one */
-  readonly clients?: readonly ClientOf<"redis">[];
-}
 
 /** The same variables for each use that the applications have of Redis. */
 export const redisVariables = <T>(values: Readonly<Record<string, T>>): Record<string, T> =>
@@ -56,16 +40,20 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
   readonly sharedVariables: SharedVariables;
   readonly logins: readonly ClientLogin[];
 
-  constructor(name: string, args: RedisArgs, opts?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, args: BackupContext, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Redis", name, {}, opts);
-    const { settings, image, pools, volumeClaims, backups, exporter } = args;
+    const { pools, volumeClaims } = args;
+    const settings = args.settings.redis;
+    const image = args.image("redis");
+    const backups = backupDestination(args);
+    const exporter = args.exporters && { settings: args.exporters, image: args.image("redisExporter") };
     const own = { parent: this };
     const { namespace, host, port } = redis;
     this.nodes = nodeAddresses(settings);
 
     const password = generatedPassword(redis.name, settings.passwordVersion, own);
     const metrics = exporter && new MetricsLogin(exporter, own);
-    const clients = (args.clients ?? []).map((client) => ({
+    const clients = clientsOf(args.settings.clients, "redis").map((client) => ({
       credential: new ClientLogin({ store: "redis", namespace }, client, own),
       permissions: clientPermissions(client.rights.prefixes),
     }));
@@ -118,7 +106,7 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
     const checksums = { files: checksum(jobScripts), password: password.checksum };
     const pod = jobPod({ name: "cluster-init", image, pool: pools.default, checksums });
     const formed = initJob(initName, { namespace, pod }, { ...own, dependsOn: [nodes] });
-    if (args.clients) {
+    if (args.reconciled.includes("redis")) {
       loginsJob({ settings, image, pool: pools.default, logins: clients }, { ...own, dependsOn: [secret, formed] });
     }
 

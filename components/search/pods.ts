@@ -1,16 +1,9 @@
 import type { NodePool } from "../settings/index.ts";
 import { columnsOf, linksOf } from "../settings/search-links.ts";
-import { searchConnections, type SearchSettings } from "../settings/search.ts";
+import type { SearchSettings } from "../settings/search.ts";
 import { portName } from "../contract/endpoint.ts";
-import type { PostgresqlStore, SearchStore } from "../contract/stores.ts";
-import {
-  configFiles,
-  inMemory,
-  secretFiles,
-  withFastEviction,
-  type JobPodArgs,
-  type PodArgs,
-} from "../kubernetes/pod.ts";
+import type { SearchStore } from "../contract/stores.ts";
+import { configFiles, inMemory, secretFiles, withFastEviction, type PodArgs } from "../kubernetes/pod.ts";
 import { searchInit, searchWorkers } from "./endpoint.ts";
 import type { Declaration } from "./worker/config.ts";
 
@@ -21,13 +14,7 @@ export const programFiles = `${workers}-program`;
 /** Secret with the database login, in the workers' namespace. */
 export const databaseSecret = `${workers}-postgresql-secret`;
 
-const [program, config, credentials, sockets, scripts] = [
-  "/program",
-  "/config",
-  "/credentials",
-  "/sockets",
-  "/scripts",
-];
+const [program, config, credentials, sockets] = ["/program", "/config", "/credentials", "/sockets"];
 
 /** Runs the program in a worker's pod. */
 export const workerCommand = ["node", `${program}/start.mjs`] as const;
@@ -56,46 +43,6 @@ export function readable(declarations: readonly Declaration[]): Record<string, r
     ...declarations.map(({ documents }) => [documents, null] as const),
   ]);
 }
-
-export interface InitPodArgs {
-  readonly postgresql: Pick<PostgresqlStore, "primary" | "database">;
-  readonly declarations: readonly Declaration[];
-  readonly image: string;
-  readonly pool: NodePool;
-  readonly secrets: { readonly superuser: string; readonly search: string };
-  readonly checksums: JobPodArgs["checksums"];
-}
-
-/** The pod of the Job that makes the workers' login. */
-export const initPod = ({ postgresql, declarations, image, pool, secrets, checksums }: InitPodArgs): JobPodArgs => ({
-  labels: searchInit.pods,
-  checksums,
-  pool,
-  // `postgres` in the image.
-  uid: 70,
-  gracePeriod: 5,
-  volumes: {
-    scripts: configFiles(job),
-    superuser: secretFiles(secrets.superuser),
-    search: secretFiles(secrets.search),
-  },
-  initContainers: [],
-  container: {
-    name: "search-init",
-    image,
-    command: ["sh", `${scripts}/init.sh`],
-    env: {
-      PGHOST: postgresql.primary.host,
-      PGPORT: String(postgresql.primary.port),
-      PGDATABASE: postgresql.database,
-      CREDENTIALS: credentials,
-      READABLE: JSON.stringify(readable(declarations)),
-      CONNECTIONS: String(searchConnections.all),
-    },
-    mounts: { scripts, superuser: `${credentials}/superuser`, search: `${credentials}/search` },
-    resources: { requests: { cpu: "50m", memory: "32Mi" }, limits: { cpu: "500m", memory: "128Mi" } },
-  },
-});
 
 export interface WorkerPodArgs {
   readonly settings: SearchSettings;

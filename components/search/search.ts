@@ -1,41 +1,34 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
-import type { NodePool } from "../settings/index.ts";
-import { searchConnections, type SearchSettings } from "../settings/search.ts";
-import type { Credential } from "../contract/credential.ts";
-import { readerRoles } from "../contract/names.ts";
+import { searchConnections } from "../settings/search.ts";
+import { readerRoles, searchUser } from "../contract/names.ts";
 import type { KafkaStore, PostgresqlStore, SearchStore } from "../contract/stores.ts";
 import { checksum, readFiles } from "../kubernetes/config-files.ts";
-import { initJob } from "../kubernetes/init-job.ts";
 import { configMap, disruptionBudget, metadataOf, opaqueSecret } from "../kubernetes/objects.ts";
 import { restrictedPod } from "../kubernetes/pod.ts";
 import { RoleSecret } from "../passwords/role-secret.ts";
+import type { StoreContext } from "../store/context.ts";
+import { sqlJob } from "../store/sql-job.ts";
 import { searchInit, searchWorkers } from "./endpoint.ts";
-import { databaseSecret, declarationsOf, initPod, job, programFiles, workerPod, workers } from "./pods.ts";
+import { databaseSecret, declarationsOf, job, programFiles, readable, workerPod, workers } from "./pods.ts";
 import { programFile, workerProgram } from "./program.ts";
 import type { Config } from "./worker/config.ts";
 
-export interface SearchArgs {
-  readonly settings: SearchSettings;
-  /** Node.js, and the PostgreSQL clients. */
-  readonly images: { readonly node: string; readonly postgresql: string };
-  readonly pool: NodePool;
+export interface SearchArgs extends StoreContext {
   readonly postgresql: PostgresqlStore;
   readonly kafka: KafkaStore;
-  /** A user of this Kafka, with its Secret in `nx-search`. */
-  readonly kafkaUser: Credential;
   readonly typesense: SearchStore;
   /** Created when the tables are captured: a collection that was loaded earlier would miss changes. */
-  readonly capture: pulumi.Resource;
-  readonly topicPrefix: string;
+  readonly debezium: pulumi.Resource;
 }
 
-function configOf({ settings, postgresql, kafka, typesense, topicPrefix }: SearchArgs): Config {
+function configOf({ settings, postgresql, kafka, typesense }: SearchArgs): Config {
+  const { topicPrefix } = settings.debezium;
   const { primary, database, logName } = postgresql;
   return {
-    collections: declarationsOf(settings),
-    comparisonHour: settings.comparisonHour,
+    collections: declarationsOf(settings.search),
+    comparisonHour: settings.search.comparisonHour,
     postgresql: { host: primary.host, port: primary.port, database, logName, connections: searchConnections.reading },
     kafka: { brokers: kafka.bootstrapServers.split(","), mechanism: kafka.saslMechanism, topicPrefix },
     typesense: { nodes: typesense.nodes, memoryLimit: typesense.memoryLimit },
@@ -47,7 +40,8 @@ function configOf({ settings, postgresql, kafka, typesense, topicPrefix }: Searc
 export class Search extends pulumi.ComponentResource {
   constructor(name: string, args: SearchArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Search", name, {}, opts);
-    const { settings, images, pool, kafka, kafkaUser, typesense } = args;
+    const { settings, image, pools, kafka, typesense } = args;
+    const kafkaUser = kafka.user(searchUser);
     const own = { parent: this };
     const config = configOf(args);
     const { role, prepared } = this.#prepareDatabase(args, config);
@@ -76,9 +70,9 @@ export class Search extends pulumi.ComponentResource {
       "api-key": typesense.apiKey.checksum,
     };
     const pod = workerPod({
-      settings,
-      image: images.node,
-      pool,
+      settings: settings.search,
+      image: image("node"),
+      pool: pools.default,
       kafkaSecret: kafkaUser.secretName,
       typesense,
       checksums,
@@ -103,33 +97,35 @@ export class Search extends pulumi.ComponentResource {
     this.registerOutputs();
   }
 
-  #prepareDatabase({ settings, images, pool, postgresql, capture }: SearchArgs, { collections }: Config) {
+  #prepareDatabase(args: SearchArgs, { collections }: Config) {
     const own = { parent: this };
     const { namespace } = searchInit;
-    const { primary, database, superuser } = postgresql;
-    const passwordVersion = settings.passwordVersion.search_user;
+    const { primary, database } = args.postgresql;
+    const passwordVersion = args.settings.search.passwordVersion.search_user;
     const role = new RoleSecret(
       "nx-postgresql-search-secret",
       { namespace, role: readerRoles.search, ...primary, database, passwordVersion },
       own,
     );
     const files = readFiles(path.join(import.meta.dirname, "database"), [
-      "init.sh",
       "search.sql",
       "describe.sql",
       "functions.sql",
       "reading.sql",
     ]);
-    const scripts = configMap(job, { namespace }, files, own);
-    const pod = initPod({
-      postgresql,
-      declarations: collections,
-      image: images.postgresql,
-      pool,
-      secrets: { superuser: superuser.secretName, search: role.secretName },
-      // Reruns the Job after a recovery, whose database may be older than the declaration or the password.
-      checksums: { files: checksum(files), "search-user": role.checksum, "primary-server": postgresql.captureRevision },
-    });
-    return { role, prepared: initJob(job, { namespace, pod }, { ...own, dependsOn: [capture, scripts, role] }) };
+    const prepared = sqlJob(
+      job,
+      args,
+      {
+        endpoint: searchInit,
+        container: "search-init",
+        files,
+        secrets: { search: role.secretName },
+        env: { READABLE: JSON.stringify(readable(collections)), CONNECTIONS: String(searchConnections.all) },
+        checksums: { "search-user": role.checksum },
+      },
+      { ...own, dependsOn: [args.debezium, role] },
+    );
+    return { role, prepared };
   }
 }

@@ -3,6 +3,7 @@ import type { DebeziumSettings } from "./debezium.ts";
 import { count, labelKey, labelValue } from "./fields.ts";
 import type { KafkaSettings } from "./kafka.ts";
 import { collectionName, type SearchSettings } from "./search.ts";
+import type { StoreName } from "./store-names.ts";
 
 const dnsLabel = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
@@ -96,16 +97,14 @@ export const clients = z.record(clientName, client);
 export type ClientSettings = z.output<typeof client>;
 export type ClientsSettings = Readonly<Record<string, ClientSettings>>;
 
-type Store = "postgresql" | "redis" | "kafka" | "typesense";
-
 /** A client of one store, with its rights there. */
-export type ClientOf<Name extends Store> = Omit<ClientSettings, Store> & {
+export type ClientOf<Name extends StoreName> = Omit<ClientSettings, StoreName> & {
   readonly name: string;
   readonly rights: NonNullable<ClientSettings[Name]>;
 };
 
 /** The clients that name a store. */
-export const clientsOf = <Name extends Store>(all: ClientsSettings, store: Name): ClientOf<Name>[] =>
+export const clientsOf = <Name extends StoreName>(all: ClientsSettings, store: Name): ClientOf<Name>[] =>
   Object.entries(all).flatMap(([name, each]) => (each[store] ? [{ ...each, name, rights: each[store] }] : []));
 
 interface Sections {

@@ -58,3 +58,7 @@ export const images = z.strictObject({
     .describe("Barman Cloud sidecar of the PostgreSQL pods. Also runs `nx-postgresql-watchdog`")
     .default("ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.14.0"),
 });
+
+/** An image's reference in the registry or mirror. */
+export const withRegistry = ({ registry }: z.output<typeof images>, reference: string): string =>
+  registry ? `${registry}/${reference}` : reference;

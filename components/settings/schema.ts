@@ -53,4 +53,4 @@ export const settingsSchema = z
   .overwrite(withEncryptionOfAlias);
 
 export type Settings = z.output<typeof settingsSchema>;
-export type SettingsInput = z.input<typeof settingsSchema>;
+export type SchemaInput = z.input<typeof settingsSchema>;

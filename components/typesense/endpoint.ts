@@ -13,6 +13,11 @@ export const typesense = withService("nx-typesense", port, {
   uid: 1000,
 });
 
+export const protocol = "http";
+
+/** The API of a node or of the Service. */
+export const urlOf = (host: string): string => `${protocol}://${host}:${port}`;
+
 /** Raft replication between several nodes. The port requires no API key. */
 export const peering = { namespace: "nx-search", pods, ports: { peering: 8107 } } as const satisfies Endpoint;
 

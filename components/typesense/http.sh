@@ -1,22 +1,26 @@
 #!/bin/bash
-# http.sh ADDRESS PATH [JSON]: sends GET, or POST with the JSON, to a node's Raft port and prints the response body.
-# Typesense's image has no HTTP client. The server keeps connections open, so Content-Length determines the end of the
-# body.
+# http.sh HOST PATH [JSON]: sends a request to a node, prints the response's body, and fails unless its status says success: with 9 if
+# it says "Conflict" (409). Typesense's image has no HTTP client.
+#
+# METHOD  default: GET, or POST with the JSON
+# PORT    default: PEERING_PORT, which the sidecar has, or else that of the API
+# LOGIN   header with the login; default: TYPESENSE_API_KEY, if there is one
 set -eu
-address=$1 path=$2 json=${3-}
+host=$1 path=$2 json=${3-}
+method=${METHOD:-${json:+POST}}
+login=${LOGIN:-${TYPESENSE_API_KEY:+X-TYPESENSE-API-KEY: $TYPESENSE_API_KEY}}
 
-exec 3<>"/dev/tcp/$address/$PEERING_PORT"
-if [ -z "$json" ]; then
-  printf 'GET %s HTTP/1.1\r\nHost: %s\r\n\r\n' "$path" "$address" >&3
-else
-  printf 'POST %s HTTP/1.1\r\nHost: %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s' \
-    "$path" "$address" "${#json}" "$json" >&3
-fi
-length=0
-while read -r name value; do
-  case ${name,,} in
-    content-length:) length=${value%$'\r'} ;;
-    $'\r') break ;;
-  esac
+exec 3<>"/dev/tcp/$host/${PORT:-${PEERING_PORT:-8108}}"
+# By HTTP 1.0, the body is not in chunks.
+printf '%s\r\n' "${method:-GET} $path HTTP/1.0" "Host: $host" ${login:+"$login"} ${json:+"Content-Type: application/json"} \
+  "Connection: close" "Content-Length: ${#json}" '' >&3
+printf '%s' "$json" >&3
+read -r _ status _ <&3
+# Raft's server keeps the connection open.
+body=(cat)
+while read -r name value && [ "$name" != $'\r' ]; do
+  [ "${name,,}" != content-length: ] || body=(head -c "${value%$'\r'}")
 done <&3
-head -c "$length" <&3
+"${body[@]}" <&3
+[[ $status != 409 ]] || exit 9
+[[ $status == 2* ]]

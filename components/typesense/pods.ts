@@ -6,8 +6,6 @@ import { configFiles, scratch, type EnvironmentValue, type PodArgs, type Sidecar
 import { podHosts } from "../kubernetes/stateful-set.ts";
 import { peering, snapshots, typesense } from "./endpoint.ts";
 
-export const protocol = "http";
-
 /** Secret and key of the API key. */
 export const key = { secret: "nx-typesense-secret", key: "TYPESENSE_API_KEY" } as const;
 

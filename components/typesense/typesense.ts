@@ -1,5 +1,4 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { NodePool, TypesenseSettings } from "../settings/index.ts";
 import { parseQuantity } from "../settings/quantity.ts";
 import { connectionTo, type Connection } from "../contract/connection.ts";
 import type { SearchStore, SharedVariables } from "../contract/stores.ts";
@@ -7,24 +6,12 @@ import { checksum } from "../kubernetes/config-files.ts";
 import { configMap, opaqueSecret } from "../kubernetes/objects.ts";
 import { service } from "../kubernetes/service.ts";
 import { podHosts, statefulSet } from "../kubernetes/stateful-set.ts";
-import type { VolumeClaims } from "../kubernetes/volume-claims.ts";
-import type { Destination } from "../object-store/transfer.ts";
 import { generatedPassword } from "../passwords/generated-password.ts";
+import { backupDestination, type BackupContext } from "../store/context.ts";
 import { TypesenseBackups } from "./backup/typesense-backups.ts";
-import { typesense } from "./endpoint.ts";
-import { exportTypesense, type TypesenseExporterArgs } from "./exporter.ts";
-import { checkScript, key, peerNames, peersCheck, peerScripts, protocol, typesensePod } from "./pods.ts";
-
-export interface TypesenseArgs {
-  readonly settings: TypesenseSettings;
-  readonly image: string;
-  readonly pool: NodePool;
-  readonly volumeClaims: VolumeClaims;
-  /** Where backups go, and the image that copies them. @default no backups */
-  readonly backups?: Destination;
-  /** @default no metrics */
-  readonly exporter?: TypesenseExporterArgs;
-}
+import { protocol, typesense, urlOf } from "./endpoint.ts";
+import { exportTypesense } from "./exporter.ts";
+import { checkScript, key, peerNames, peersCheck, peerScripts, typesensePod } from "./pods.ts";
 
 /** Typesense: one node, or several that replicate with Raft. Clients connect to `nx-typesense:8108`. */
 export class Typesense extends pulumi.ComponentResource implements SearchStore {
@@ -35,11 +22,14 @@ export class Typesense extends pulumi.ComponentResource implements SearchStore {
   readonly connections: readonly Connection[];
   readonly sharedVariables: SharedVariables;
 
-  constructor(name: string, args: TypesenseArgs, opts?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, args: BackupContext, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Typesense", name, {}, opts);
-    const { settings, image, pool, volumeClaims, backups } = args;
+    const { volumeClaims, exporters } = args;
+    const settings = args.settings.typesense;
+    const image = args.image("typesense");
+    const pool = args.pools.stateful;
     const { replicas, passwordVersion } = settings;
-    const backedUp = settings.backup.enabled ? backups : undefined;
+    const backedUp = settings.backup.enabled ? backupDestination(args) : undefined;
     const own = { parent: this };
     const { namespace, host, port, headless } = typesense;
 
@@ -72,7 +62,7 @@ export class Typesense extends pulumi.ComponentResource implements SearchStore {
       own,
     );
 
-    if (args.exporter) exportTypesense(args.exporter, own);
+    if (exporters) exportTypesense({ settings: exporters, image: args.image("typesenseExporter") }, own);
     if (backedUp) {
       new TypesenseBackups(`${name}-backups`, { ...backedUp, settings, image, pool, dependsOn: [secret] }, own);
     }
@@ -80,7 +70,7 @@ export class Typesense extends pulumi.ComponentResource implements SearchStore {
     this.apiKey = { namespace, secretName: key.secret, key: key.key, password: apiKey, checksum: apiKeyChecksum };
     // A single node keeps its Service's address when it restarts.
     const hosts = replicas > 1 ? podHosts(typesense.name, headless, namespace, replicas) : [host];
-    this.nodes = hosts.map((each) => `${protocol}://${each}:${port}`);
+    this.nodes = hosts.map(urlOf);
     this.memoryLimit = parseQuantity(settings.resources.limits.memory) ?? 0;
     this.connections = [
       connectionTo({

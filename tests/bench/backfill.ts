@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { capture } from "../../components/debezium/capture/pods.ts";
 import { debezium } from "../e2e/support/cdc.ts";
 import { eventually } from "../e2e/support/eventually.ts";
+import { toolOnBroker } from "../e2e/support/kafka.ts";
 import { exec } from "../e2e/support/kubernetes.ts";
 import { database, primary, sql } from "../e2e/support/postgresql.ts";
 import { containerProcess, processes } from "../e2e/support/processes.ts";
@@ -97,8 +98,7 @@ async function bareRate(end: string): Promise<number> {
 }
 
 async function events(): Promise<number> {
-  const tool = ["env", "-u", "KAFKA_LOG4J_OPTS", "KAFKA_HEAP_OPTS=-Xmx128m", "/opt/kafka/bin/kafka-get-offsets.sh"];
-  const ends = await onBroker(...tool, "--bootstrap-server=localhost:29092", `--topic=${topic}`);
+  const ends = (await toolOnBroker("get-offsets", `--topic=${topic}`)).trim().split("\n");
   return sum(ends.map((line) => Number(line.split(":").at(-1))));
 }
 

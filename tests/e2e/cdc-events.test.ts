@@ -13,8 +13,8 @@ import {
   startReader,
 } from "./support/events.ts";
 import { eventually } from "./support/eventually.ts";
-import { exec } from "./support/kubernetes.ts";
 import { primary, sql } from "./support/postgresql.ts";
+import { toolOnBroker } from "./support/kafka.ts";
 
 /** Restarts of the Connect worker's container. */
 const restarts = async (): Promise<number> => (await debezium()).status.containerStatuses?.[0]?.restartCount ?? NaN;
@@ -28,11 +28,7 @@ const snapshot = async (...tables: readonly string[]): Promise<void> => {
 };
 
 /** Names of the topics, as a broker lists them. */
-const topics = async (): Promise<string> =>
-  exec({ namespace: "nx-broker", name: "nx-kafka-0" }, [
-    ...["env", "KAFKA_HEAP_OPTS=-Xmx64m", "KAFKA_OPTS=", "/opt/kafka/bin/kafka-topics.sh"],
-    ...["--bootstrap-server", "localhost:29092", "--list"],
-  ]);
+const topics = async (): Promise<string> => toolOnBroker("topics", "--list");
 
 beforeAll(async () => {
   await Promise.all([

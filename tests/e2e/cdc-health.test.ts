@@ -16,6 +16,7 @@ import { tryLaunch } from "./support/launcher.ts";
 import { primary, sql } from "./support/postgresql.ts";
 import { session } from "./support/session.ts";
 import { configure, outputs, pulumi, unset } from "./support/stack.ts";
+import { toolOnBroker } from "./support/kafka.ts";
 
 /** What capture must tell within: two minutes. */
 const seen = { timeout: 120, interval: 2 };
@@ -58,10 +59,7 @@ async function worker(method: string, path: string): Promise<void> {
 
 /** Deletes the table's topic. */
 const deleteTopic = async (): Promise<string> =>
-  exec({ namespace: "nx-broker", name: "nx-kafka-0" }, [
-    ...["/opt/kafka/bin/kafka-topics.sh", "--bootstrap-server", "localhost:29092"],
-    ...["--delete", "--topic", `nx_seller_core.${table}`],
-  ]);
+  toolOnBroker("topics", "--delete", "--topic", `nx_seller_core.${table}`);
 
 const table = "finance.health";
 let connection: Connection;

@@ -12,6 +12,7 @@ const layers = [
   ["components/kubernetes"],
   ["components/update"],
   ["components/ownership", "components/passwords", "components/object-store", "components/operators"],
+  ["components/store"],
   [
     "components/postgresql",
     "components/kafka",

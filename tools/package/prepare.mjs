@@ -12,6 +12,8 @@ async function build() {
   const { compile, compileProject } = await import("../../policies/build.mjs");
   await rm(dist, { recursive: true, force: true });
   await Promise.all([compile(), compileProject(join(root, "tools", "package", "tsconfig.json"), dist)]);
+  const { settingsDeclaration } = await import("../../dist/tools/pages/settings-type.js");
+  await writeFile(join(dist, "components", "settings", "input.d.ts"), settingsDeclaration());
   await removeUnusedDeclarations();
   for (const folder of ["components", "tools"]) await copy(folder);
   for (const file of await readdir(root)) if (/^Pulumi\..*yaml$/.test(file)) await copy(file);

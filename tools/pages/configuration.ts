@@ -4,16 +4,9 @@ import { settingsSchema } from "../../components/settings/schema.ts";
 import { givenSettings } from "./given-settings.ts";
 import { introduction } from "./introduction.ts";
 import { code, table } from "./markdown.ts";
+import { descriptionOf } from "./settings-type.ts";
 
 const valueOf = (value: unknown) => code(typeof value === "string" && value !== "" ? value : JSON.stringify(value));
-
-const isWrapper = (schema: z.core.$ZodType) => unwrap(schema) !== schema;
-
-/** The description, set before or after the default. */
-function descriptionOf(schema: z.core.$ZodType): string {
-  const own = schema instanceof z.ZodType ? schema.description : undefined;
-  return own ?? (isWrapper(schema) ? descriptionOf(unwrap(schema)) : "");
-}
 
 function fallback(schema: z.core.$ZodType): string {
   if (schema instanceof z.ZodDefault) return valueOf(schema.def.defaultValue);

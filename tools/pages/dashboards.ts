@@ -23,6 +23,7 @@ import {
   typesense,
   volumes,
 } from "../../components/monitoring/signals.ts";
+import type { StoreName } from "../../components/settings/store-names.ts";
 
 /** What a panel shows. */
 export interface Shown {
@@ -189,7 +190,7 @@ export const panels = {
   Record<string, { readonly health: readonly Health[]; readonly series: readonly Shown[] }>
 >;
 
-export type DashboardName = keyof typeof panels;
+export type DashboardName = "overview" | StoreName;
 
 const titles: Readonly<Record<DashboardName, string>> = {
   overview: "Is the data layer well?",

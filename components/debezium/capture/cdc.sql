@@ -1,5 +1,4 @@
--- What change data capture needs in the application's database; idempotent. psql itself reads names from the
--- environment and passwords from mounted Secrets, so they appear in no argument list.
+-- What change data capture needs in the application's database; idempotent.
 \getenv schemas CAPTURED_SCHEMAS
 \getenv publication PUBLICATION
 \getenv slot SLOT
@@ -7,14 +6,6 @@
 \getenv captured CAPTURED
 \set cdc_user `cat "$CREDENTIALS/cdc/username"`
 \set cdc_password `cat "$CREDENTIALS/cdc/password"`
-
--- The SQL contains the password: it must not be logged, nor recorded by pg_stat_statements.
-set log_statement = 'none';
-set log_min_duration_statement = -1;
-set log_min_error_statement = 'panic';
-set pg_stat_statements.track = 'none';
-set password_encryption = 'scram-sha-256';
-set client_min_messages = warning;
 
 -- The application could replace the functions in a schema of its own, and they run as superuser.
 do $$
@@ -70,13 +61,11 @@ select format('grant usage on schema %I to %I', schema, :'cdc_user'),
 -- A publication of schemas includes tables that are created later. Only a superuser can create it.
 -- Without it the slot is of no use: PostgreSQL 17 looks up the publication as of the time of each change, and ends the
 -- stream at a change from when there was none.
-\o /dev/null
 select pg_terminate_backend(active_pid, 10000) from pg_replication_slots
  where slot_name = :'slot' and active_pid is not null
    and not exists (select from pg_publication where pubname = :'publication');
 select pg_drop_replication_slot(slot_name) from pg_replication_slots
  where slot_name = :'slot' and not exists (select from pg_publication where pubname = :'publication');
-\o
 select format('create publication %I', :'publication')
  where not exists (select from pg_publication where pubname = :'publication')
 \gexec
@@ -114,12 +103,9 @@ drop event trigger if exists identify_rows_of_new_tables;
 create event trigger identify_rows_of_new_tables on ddl_command_end
   when tag in ('CREATE TABLE', 'CREATE TABLE AS', 'SELECT INTO', 'ALTER TABLE')
   execute function debezium.identify_rows_of_new_tables();
-\o /dev/null
 select debezium.identify_rows(null);
-\o
 \ir partitions.sql
 \ir topic-names.sql
-\o /dev/null
 
 -- Two kinds of slot are replaced: one that fell further behind than max_slot_wal_keep_size, and one without failover,
 -- which Debezium created because its own was lost.
@@ -127,5 +113,4 @@ select debezium.create_slot()
  where not exists (
    select from pg_replication_slots where slot_name = :'slot' and failover and wal_status is distinct from 'lost'
  );
-\o
 \ir stale-slot.sql

@@ -1,22 +1,15 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { NodePool } from "../../settings/index.ts";
 import type { PostgresqlStore } from "../../contract/stores.ts";
-import { checksum, readFiles } from "../../kubernetes/config-files.ts";
-import { initJob } from "../../kubernetes/init-job.ts";
-import { configMap } from "../../kubernetes/objects.ts";
+import { readFiles } from "../../kubernetes/config-files.ts";
 import { RoleSecret } from "../../passwords/role-secret.ts";
+import type { StoreContext } from "../../store/context.ts";
+import { sqlJob } from "../../store/sql-job.ts";
+import { capturedSchemas } from "../pods.ts";
 import { captureInit } from "./endpoint.ts";
-import { capture, capturePod, job } from "./pods.ts";
+import { capture, job } from "./pods.ts";
 
-export interface ChangeDataCaptureArgs {
+export interface ChangeDataCaptureArgs extends StoreContext {
   readonly postgresql: PostgresqlStore;
-  /** Schemas whose tables are captured, including tables created later. */
-  readonly schemas: readonly string[];
-  /** The captured schemas and tables, as the setting declares them. */
-  readonly captured: readonly string[];
-  readonly passwordVersion: number;
-  readonly image: string;
-  readonly pool: NodePool;
 }
 
 /** The role, publication and replication slot for change data capture from the application's database. */
@@ -27,7 +20,8 @@ export class ChangeDataCapture extends pulumi.ComponentResource {
 
   constructor(name: string, args: ChangeDataCaptureArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:ChangeDataCapture", name, {}, opts);
-    const { postgresql, schemas, captured, image, pool } = args;
+    const { postgresql } = args;
+    const settings = args.settings.debezium;
     const own = { parent: this };
     const { namespace } = captureInit;
     this.role = new RoleSecret(
@@ -37,12 +31,11 @@ export class ChangeDataCapture extends pulumi.ComponentResource {
         role: capture.role,
         ...postgresql.primary,
         database: postgresql.database,
-        passwordVersion: args.passwordVersion,
+        passwordVersion: settings.passwordVersion.cdc_user,
       },
       own,
     );
     const files = readFiles(import.meta.dirname, [
-      "init.sh",
       "cdc.sql",
       "declaration.sql",
       "freshness.sql",
@@ -53,25 +46,24 @@ export class ChangeDataCapture extends pulumi.ComponentResource {
       "stale-slot.sql",
       "topic-names.sql",
     ]);
-    const scripts = configMap(job, { namespace }, files, own);
-    const pod = capturePod({
-      postgresql,
-      schemas,
-      captured,
-      image,
-      pool,
-      secrets: { superuser: postgresql.superuser.secretName, cdc: this.role.secretName },
-      // Reruns the Job after a promotion: the new primary may have no slot, or an unusable one.
-      checksums: {
-        files: checksum(files),
-        "cdc-user": this.role.checksum,
-        "primary-server": postgresql.captureRevision,
-      },
-    });
-    this.prepared = initJob(
+    this.prepared = sqlJob(
       job,
-      { namespace, pod },
-      { ...own, dependsOn: [postgresql.primaryReady, scripts, this.role] },
+      args,
+      {
+        endpoint: captureInit,
+        container: "cdc-init",
+        files,
+        secrets: { cdc: this.role.secretName },
+        env: {
+          CAPTURED_SCHEMAS: capturedSchemas(settings).join(" "),
+          CAPTURED: settings.capture.join(" "),
+          PUBLICATION: capture.publication,
+          SLOT: capture.slot,
+          APP_USER: postgresql.app.username,
+        },
+        checksums: { "cdc-user": this.role.checksum },
+      },
+      { ...own, dependsOn: [postgresql.primaryReady, this.role] },
     );
     this.registerOutputs();
   }

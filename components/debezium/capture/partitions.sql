@@ -33,6 +33,4 @@ drop event trigger if exists hide_new_partitions;
 create event trigger hide_new_partitions on ddl_command_end
   when tag in ('CREATE TABLE', 'CREATE TABLE AS', 'SELECT INTO', 'ALTER TABLE')
   execute function debezium.hide_new_partitions();
-\o /dev/null
 select debezium.hide_partitions();
-\o

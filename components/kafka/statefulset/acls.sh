@@ -7,7 +7,7 @@ export LC_ALL=C
 tab=$(printf '\t')
 
 acls() {
-  "$KAFKA_HOME/bin/kafka-acls.sh" --bootstrap-server "$BOOTSTRAP" "$@" </dev/null
+  sh "${0%/*}/tool.sh" acls "$@"
 }
 
 # Reads users, and prints their ACLs.

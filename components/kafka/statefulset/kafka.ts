@@ -1,7 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import type { ClientOf } from "../../settings/clients.ts";
-import type { KafkaSettings, NodePool } from "../../settings/index.ts";
+import { clientsOf } from "../../settings/clients.ts";
 import { minInSyncReplicas } from "../../settings/kafka.ts";
 import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
 import type { KafkaStore, SharedVariables } from "../../contract/stores.ts";
@@ -10,15 +9,14 @@ import { initJob } from "../../kubernetes/init-job.ts";
 import { configMap, opaqueSecret } from "../../kubernetes/objects.ts";
 import { service } from "../../kubernetes/service.ts";
 import { statefulSet } from "../../kubernetes/stateful-set.ts";
-import type { VolumeClaims } from "../../kubernetes/volume-claims.ts";
 import { observedObject, readyPods } from "../../update/observed.ts";
-import type { ObservedObjects } from "../../update/repairs.ts";
 import { logVolumes } from "../../contract/retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
-import { clientUser, KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
+import { applicationUser, clientUser, KafkaUser, mechanism, ownUsers, type KafkaUserArgs } from "../user.ts";
+import type { StoreContext } from "../../store/context.ts";
 import { aclFiles } from "./acls.ts";
 import { kafka } from "./endpoint.ts";
-import { exportKafka, type KafkaExporterArgs } from "./exporter.ts";
+import { exportKafka } from "./exporter.ts";
 import {
   aclsJob,
   aclsPod,
@@ -34,27 +32,13 @@ import {
   topicsPod,
   usersJob,
   usersPod,
+  type ToolPodArgs,
 } from "./pods.ts";
 
 /** A change restarts the brokers. */
 const brokerFiles = ["init.sh", "quorum.sh", "replication.sh", "stop.sh", "log4j2.yaml"] as const;
 /** What Jobs run, and what `npm run status` asks. */
-const otherFiles = ["users.sh", "topics.sh", "check.sh"] as const;
-
-export interface KafkaArgs {
-  readonly settings: KafkaSettings;
-  readonly image: string;
-  readonly pools: { readonly stateful: NodePool; readonly default: NodePool };
-  readonly volumeClaims: VolumeClaims;
-  /** Name of the user that all backend services share. */
-  readonly application: string;
-  /** Users in addition to `application` and those of the settings. */
-  readonly users: readonly KafkaUserArgs[];
-  readonly clients: readonly ClientOf<"kafka">[];
-  readonly observed: ObservedObjects;
-  /** @default no metrics */
-  readonly exporter?: KafkaExporterArgs;
-}
+const otherFiles = ["tool.sh", "users.sh", "topics.sh", "check.sh"] as const;
 
 /** Kafka in KRaft mode. Clients log in with SCRAM and connect to each broker by its own name. */
 export class Kafka extends pulumi.ComponentResource implements KafkaStore {
@@ -66,9 +50,13 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
   readonly sharedVariables: SharedVariables;
   readonly #users: readonly KafkaUser[];
 
-  constructor(name: string, args: KafkaArgs, opts?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, args: StoreContext, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Kafka", name, {}, opts);
-    const { settings, image, pools, volumeClaims } = args;
+    const { pools, volumeClaims, exporters } = args;
+    const settings = args.settings.kafka;
+    const image = args.image("kafka");
+    const clients = clientsOf(args.settings.clients, "kafka");
+    const { capture, readers } = ownUsers(args.settings);
     const own = { parent: this };
     const { namespace, headless } = kafka;
     this.bootstrapServers = bootstrapServers(settings);
@@ -81,8 +69,8 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     const { passwordVersion } = settings;
     const createUser = (user: KafkaUserArgs) =>
       new KafkaUser({ ...user, bootstrapServers: this.bootstrapServers }, own);
-    this.application = createUser({ username: args.application, namespace, passwordVersion });
-    this.#users = [this.application, ...[...args.users, ...args.clients.map(clientUser), ...declared].map(createUser)];
+    this.application = createUser({ username: applicationUser(), namespace, passwordVersion });
+    this.#users = [this.application, ...[capture, ...readers, ...clients.map(clientUser), ...declared].map(createUser)];
 
     const ofBrokers = {
       ...readFiles(import.meta.dirname, brokerFiles),
@@ -92,7 +80,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     const logins = this.#users.map(({ username }) => username);
     const acls = settings.enforceClientRights && {
       ...readFiles(import.meta.dirname, ["acls.sh"]),
-      ...aclFiles(logins, args.clients),
+      ...aclFiles(logins, clients),
     };
     // Every volume is marked with it when it is formatted. The keepers have the ID and the users of a layer that was taken over.
     const id = new random.RandomUuid(`${name}-cluster-id`, {}, { ...own, ignoreChanges: ["keepers"] });
@@ -140,14 +128,18 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
 
     // The users' Secrets have new passwords at once. An update that fails during the brokers' rollout would never start the Job.
     const before = this.#isRotation(args).apply((isRotation): pulumi.Resource => (isRotation ? config : brokers));
-    this.usersReady = this.#usersJob(args, others, [config, before]);
+    const tools = { settings, image, pool: pools.default };
+    this.usersReady = this.#usersJob(tools, others, [config, before]);
     if (acls) {
-      const pod = aclsPod({ settings, image, pool: pools.default, checksums: { files: checksum(acls) } });
+      const pod = aclsPod({ ...tools, checksums: { files: checksum(acls) } });
       this.usersReady = initJob(aclsJob, { namespace, pod }, { ...own, dependsOn: [config, brokers, this.usersReady] });
     }
-    if (Object.keys(settings.topics).length > 0) this.#topicsJob(args, others, [config, brokers]);
-    // It ends if no broker answers.
-    if (args.exporter) exportKafka(args.exporter, hosts(settings.brokers, "internal"), { ...own, dependsOn: brokers });
+    if (Object.keys(settings.topics).length > 0) this.#topicsJob(tools, others, [config, brokers]);
+    if (exporters) {
+      const exporter = { settings: exporters, image: args.image("kafkaExporter") };
+      // It ends if no broker answers.
+      exportKafka(exporter, hosts(settings.brokers, "internal"), { ...own, dependsOn: brokers });
+    }
 
     this.connections = [
       connectionTo({
@@ -169,7 +161,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
   }
 
   /** Whether the update changes a password in a cluster that runs. */
-  #isRotation({ observed }: KafkaArgs): pulumi.Output<boolean> {
+  #isRotation({ observed }: StoreContext): pulumi.Output<boolean> {
     if (readyPods(observedObject(observed, "StatefulSet", kafka.name)) < minInSyncReplicas) return pulumi.output(false);
     const applied = observedObject(observed, "Job", usersJob)?.spec?.template?.metadata?.annotations ?? {};
     const changes = this.#users.map(({ username, checksum }) =>
@@ -179,7 +171,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
   }
 
   #usersJob(
-    { settings, image, pools }: KafkaArgs,
+    tools: Omit<ToolPodArgs, "checksums">,
     files: Readonly<Record<"users.sh", string>>,
     dependsOn: readonly pulumi.Input<pulumi.Resource>[],
   ): pulumi.Resource {
@@ -189,22 +181,20 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     const passwords = opaqueSecret(usersJob, { namespace }, byUser, own);
     const checksums = Object.fromEntries(this.#users.map(({ username, checksum }) => [`user-${username}`, checksum]));
     const pod = usersPod({
-      settings,
-      image,
-      pool: pools.default,
+      ...tools,
       checksums: { script: checksum({ "users.sh": files["users.sh"] }), ...checksums },
     });
     return initJob(usersJob, { namespace, pod }, { ...own, dependsOn: [...dependsOn, passwords, ...this.#users] });
   }
 
   #topicsJob(
-    { settings, image, pools }: KafkaArgs,
+    tools: Omit<ToolPodArgs, "checksums">,
     files: Readonly<Record<"topics.sh", string>>,
     dependsOn: readonly pulumi.Resource[],
   ): void {
     const own = { parent: this };
     const { namespace } = kafka;
-    const data = topicFiles(settings.topics);
+    const data = topicFiles(tools.settings.topics);
     // The Job checks the actual topics too. This check compares the declarations, and fails before anything is changed.
     const guard = new pulumi.ResourceHook(
       "refuse-topic-changes",
@@ -215,9 +205,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     );
     const topics = configMap(topicsJob, { namespace }, data, { ...own, hooks: { beforeUpdate: [guard] } });
     const pod = topicsPod({
-      settings,
-      image,
-      pool: pools.default,
+      ...tools,
       checksums: { script: checksum({ "topics.sh": files["topics.sh"] }), topics: checksum(data) },
     });
     initJob(topicsJob, { namespace, pod }, { ...own, dependsOn: [...dependsOn, topics] });

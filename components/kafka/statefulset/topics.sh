@@ -5,10 +5,10 @@
 set -eu
 
 topics() {
-  "$KAFKA_HOME/bin/kafka-topics.sh" --bootstrap-server "$BOOTSTRAP" "$@" </dev/null
+  sh "${0%/*}/tool.sh" topics "$@"
 }
 configs() {
-  "$KAFKA_HOME/bin/kafka-configs.sh" --bootstrap-server "$BOOTSTRAP" --entity-type topics "$@" </dev/null
+  sh "${0%/*}/tool.sh" configs --entity-type topics "$@"
 }
 
 topics --describe >"$PRIVATE/described"

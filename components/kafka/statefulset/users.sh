@@ -4,7 +4,7 @@
 set -eu
 
 configs() {
-  "$KAFKA_HOME/bin/kafka-configs.sh" --bootstrap-server "$BOOTSTRAP" --entity-type users "$@"
+  sh "${0%/*}/tool.sh" configs --entity-type users "$@"
 }
 
 # The file as Java's properties write it, whatever its characters: \u and the number of each, in UTF-16.
@@ -37,6 +37,6 @@ done
 configs --describe >"$PRIVATE/users"
 sed -n "s/^SCRAM credential configs for user-principal '\(.*\)' are .*/\1/p" "$PRIVATE/users" | while read -r user; do
   if [ ! -e "$CREDENTIALS/$user" ] && ! grep -qxF "$user" "$(dirname "$0")/other-users" 2>/dev/null; then
-    configs --alter --entity-name "$user" --delete-config SCRAM-SHA-512 </dev/null
+    configs --alter --entity-name "$user" --delete-config SCRAM-SHA-512
   fi
 done

@@ -1,8 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterApi } from "../../cluster/api.ts";
-import type { ClientOf } from "../../settings/clients.ts";
-import type { KafkaAccess, KafkaSettings, NodePool, ResourceSettings } from "../../settings/index.ts";
+import { clientsOf } from "../../settings/clients.ts";
+import type { KafkaAccess, KafkaSettings } from "../../settings/index.ts";
 import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
 import { commonLabels, serviceHost } from "../../contract/names.ts";
 import type { KafkaStore, SharedVariables } from "../../contract/stores.ts";
@@ -11,7 +10,8 @@ import { configMap } from "../../kubernetes/objects.ts";
 import { keepsSize } from "../../kubernetes/volume-sizes.ts";
 import { logVolumes } from "../../contract/retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
-import { clientUser, KafkaUser, mechanism, type KafkaUserArgs } from "../user.ts";
+import { applicationUser, clientUser, KafkaUser, mechanism, ownUsers, type KafkaUserArgs } from "../user.ts";
+import type { StoreContext } from "../../store/context.ts";
 import { explainFailures } from "./conditions.ts";
 import { refuseThreadJumps } from "./config.ts";
 import { customResource, reconciled } from "./custom-resource.ts";
@@ -27,33 +27,11 @@ const serviceName = "nx-kafka";
 
 const { namespace } = brokers;
 
-export interface StrimziKafkaArgs {
-  readonly settings: KafkaSettings;
-  readonly api: ClusterApi;
-  /** Version of the operator. */
-  readonly operator: string;
+export interface StrimziKafkaArgs extends StoreContext {
   /** Created when the operator works. */
   readonly operatorReady: readonly pulumi.Resource[];
-  /** Registry to prefix every image with. */
-  readonly registry?: string | undefined;
-  readonly pool: NodePool;
-  readonly storageClass: string;
-  /** Refuse to delete the Kafka cluster: its certificates and its Services would go with it, and clients lose it. */
-  readonly protect: boolean;
-  /** Name of the user that all backend services share. */
-  readonly application: string;
-  /** Users who only read captured changes. */
-  readonly readers: readonly KafkaUserArgs[];
-  readonly clients: readonly ClientOf<"kafka">[];
-  /** Debezium's user. */
-  readonly capture: KafkaUserArgs & {
-    /** Prefix of the topics of captured changes. */
-    readonly topicPrefix: string;
-    /** Name of the worker's group, and prefix of its internal topics. */
-    readonly worker: string;
-  };
-  /** Resources of the exporter of topics and consumer groups. @default no exporter */
-  readonly exporter?: ResourceSettings;
+  /** Name of Debezium's group, and prefix of its internal topics. */
+  readonly captureWorker: string;
 }
 
 /** Kafka run by the operator Strimzi: brokers and controllers on nodes of their own, with declared topics and users. */
@@ -69,7 +47,9 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
 
   constructor(name: string, args: StrimziKafkaArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:StrimziKafka", name, {}, opts);
-    const { settings, capture } = args;
+    const settings = args.settings.kafka;
+    const { topicPrefix } = args.settings.debezium;
+    const users = ownUsers(args.settings);
     this.#onError = explainFailures(args.api);
     const own = { parent: this };
     const { client } = brokers.ports;
@@ -79,14 +59,17 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
     const createUser = ({ username, namespace, passwordVersion }: KafkaUserArgs) =>
       new KafkaUser({ username, namespace, passwordVersion, bootstrapServers: this.bootstrapServers }, own);
     const { passwordVersion } = settings;
-    this.application = createUser({ username: args.application, namespace, passwordVersion });
-    const captureUser = createUser(capture);
-    const readers = args.readers.map(createUser);
+    this.application = createUser({ username: applicationUser(), namespace, passwordVersion });
+    const captureUser = createUser(users.capture);
+    const readers = users.readers.map(createUser);
     const declared = Object.entries(settings.users).map(
       ([username, { passwordVersion, access }]) =>
         [createUser({ username, namespace: "nx-backend", passwordVersion }), access] as const,
     );
-    const clients = args.clients.map((client) => ({ user: createUser(clientUser(client)), acls: clientAcls(client) }));
+    const clients = clientsOf(args.settings.clients, "kafka").map((client) => ({
+      user: createUser(clientUser(client)),
+      acls: clientAcls(client),
+    }));
     this.#users = [
       this.application,
       captureUser,
@@ -99,15 +82,15 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
     this.#service();
 
     const acls = (access: KafkaAccess = settings.strimzi.access) =>
-      applicationAcls({ access, topics: Object.keys(settings.topics), captured: capture.topicPrefix });
+      applicationAcls({ access, topics: Object.keys(settings.topics), captured: topicPrefix });
     this.usersReady = new KafkaUsers(
       `${name}-users`,
       {
         onError: this.#onError,
         users: [
           { user: this.application, acls: acls() },
-          { user: captureUser, acls: captureAcls(capture.topicPrefix, capture.worker) },
-          ...readers.map((user) => ({ user, acls: readerAcls(capture.topicPrefix) })),
+          { user: captureUser, acls: captureAcls(topicPrefix, args.captureWorker) },
+          ...readers.map((user) => ({ user, acls: readerAcls(topicPrefix) })),
           ...declared.map(([user, access]) => ({ user, acls: acls(access) })),
           ...clients,
         ],
@@ -136,7 +119,9 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
 
   /** The `Kafka` object with its pools, metrics and template of rebalances. */
   #cluster(args: StrimziKafkaArgs): pulumi.Resource {
-    const { settings, operator, registry, pool, storageClass, protect, exporter } = args;
+    const { kafka: settings, operators, images } = args.settings;
+    const { storageClass, protect } = args.settings.cluster;
+    const pool = args.pools.stateful;
     const { strimzi } = settings;
     const own = { parent: this, dependsOn: [...args.operatorReady] };
     const guard = keepsSize("refuse-shrinking-of-pool", (name) =>
@@ -166,16 +151,17 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
           settings,
           strimzi,
           pool,
-          operator,
-          registry,
+          operator: operators.strimzi.version,
+          registry: images.registry,
           poolsChecksum: checksum({ pools: JSON.stringify(nodes) }),
-          exporter,
-          clientNamespaces: args.clients.map((client) => client.namespace),
+          exporter: args.exporters?.resources,
+          clientNamespaces: clientsOf(args.settings.clients, "kafka").map((client) => client.namespace),
         }),
       },
       // Created after its pools, which it cannot be without, and deleted before them.
       {
         ...own,
+        // Its certificates and Services would go with it.
         protect,
         dependsOn: [...poolObjects, exporters, rebalance],
         hooks: { beforeUpdate: [refuseThreadJumps()], onError: [this.#onError] },

@@ -26,8 +26,7 @@ export const redisAlerts = ({ redis, monitoring }: Settings): readonly Alert[] =
   },
   {
     name: "BanaRedisMemoryUsed",
-    summary:
-      "The Redis node of {{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory: when it is full, it refuses writes",
+    summary: "A Redis node uses {{ $value | humanizePercentage }} of its memory: when it is full, it refuses writes",
     expr: `${signals.memory} > ${monitoring.alerts.redisMemory / 100}`,
     for: "10m",
     severity: "warning",

@@ -1,4 +1,5 @@
 import type { Settings } from "../../settings/index.ts";
+import { ofAllStores } from "../../settings/store-names.ts";
 import type { Alert } from "./alert.ts";
 import { commonAlerts } from "./common.ts";
 import { kafkaAlerts } from "./kafka.ts";
@@ -10,10 +11,12 @@ import { searchAlerts } from "./search.ts";
 
 /** The alerts that a stack's settings give it, those that are off included. */
 export const alertsOf = (settings: Settings): readonly Alert[] => [
-  ...postgresqlAlerts(settings),
-  ...redisAlerts(settings),
-  ...kafkaAlerts(settings),
-  ...searchAlerts(settings),
+  ...ofAllStores({
+    postgresql: postgresqlAlerts(settings),
+    redis: redisAlerts(settings),
+    kafka: kafkaAlerts(settings),
+    typesense: searchAlerts(settings),
+  }),
   ...placementAlerts(settings),
   ...operatorAlerts(settings),
   ...commonAlerts(settings),

@@ -15,7 +15,7 @@ const noSuperuser = (statement: string) =>
 
 /** @throws Error with what to change first */
 export async function checkPrimary(api: ClusterApi, primary: Server, maxConnections: number): Promise<void> {
-  const argv = [...psql, "--no-password", "--username=postgres", "--dbname=postgres", `--command=${query}`];
+  const argv = [...psql, "--no-password", "--dbname=postgres", `--command=${query}`];
   const answer = await api.execute(placeIn(primary), { purpose: "name its limits", argv }).catch((error: unknown) => {
     if (error instanceof NoAnswer) throw error;
     if (/role "postgres" (does not exist|is not permitted)/.test(String(error))) {

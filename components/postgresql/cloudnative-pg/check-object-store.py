@@ -8,6 +8,7 @@ import os
 import pathlib
 import re
 import sys
+from typing import Any, NoReturn
 
 import boto3
 from botocore import config, exceptions
@@ -46,7 +47,7 @@ CODES = {
 WORDS = {"virtualHosted": r"virtual.?host|path.?style|SecondLevelDomain|InvalidPathAccess", "encryption": "encrypt"}
 
 
-def fail(setting, reason):
+def fail(setting: str, reason: str) -> NoReturn:
     # The store's message may have several lines.
     sys.exit(
         f"backups cannot be written to {PLACE}: {' '.join(reason.split())}. Fix the setting objectStore.{setting},"
@@ -54,7 +55,7 @@ def fail(setting, reason):
     )
 
 
-def explain(error):
+def explain(error: Exception) -> NoReturn:
     if isinstance(error, exceptions.ClientError):
         details = error.response.get("Error", {})
         answer = [details.get(part) for part in ("Code", "Message")]
@@ -72,23 +73,23 @@ def explain(error):
     fail("endpoint", f"{type(error).__name__}: {error}")
 
 
-def login():
+def login() -> dict[str, str]:
     """The keys of the Secret; without one, the library finds the role of the pod by itself."""
     if LOGIN is None:
         return {}
-    read = lambda name: (pathlib.Path(LOGIN) / name).read_text().strip()
+    files = {"aws_access_key_id": "accessKeyId", "aws_secret_access_key": "secretAccessKey"}
     try:
-        return {"aws_access_key_id": read("accessKeyId"), "aws_secret_access_key": read("secretAccessKey")}
+        return {key: (pathlib.Path(LOGIN) / name).read_text().strip() for key, name in files.items()}
     except FileNotFoundError as error:
         fail("credentials.secret", f"the Secret has no key {pathlib.Path(error.filename).name}")
 
 
-def encryption():
+def encryption() -> dict[str, str]:
     given = {"ServerSideEncryption": os.environ.get("ENCRYPTION"), "SSEKMSKeyId": os.environ.get("KMS_KEY_ID")}
     return {name: value for name, value in given.items() if value}
 
 
-def owner_of(client, key):
+def owner_of(client: Any, key: str) -> str | None:
     """Who took possession of the directory; None if nobody did."""
     try:
         return client.get_object(Bucket=BUCKET, Key=key)["Body"].read().decode(errors="replace")
@@ -96,12 +97,12 @@ def owner_of(client, key):
         return None
 
 
-def is_empty(client, directory):
+def is_empty(client: Any, directory: str) -> bool:
     found = client.list_objects_v2(Bucket=BUCKET, Prefix=directory + "/", MaxKeys=1)
     return found.get("KeyCount", len(found.get("Contents", []))) == 0
 
 
-def ways_on():
+def ways_on() -> str:
     """What to do about backups of a data layer that no longer exists."""
     path = DIRECTORY.removesuffix("postgresql").strip("/")
     unused = f"{path}-{OWNER}" if path else OWNER
@@ -111,7 +112,7 @@ def ways_on():
     )
 
 
-def take_possession(client):
+def take_possession(client: Any) -> None:
     """Two data layers in one directory would delete each other's backups."""
     key = f"{DIRECTORY}/owner"
     owner = owner_of(client, key)
@@ -135,7 +136,7 @@ def take_possession(client):
     client.put_object(Bucket=BUCKET, Key=key, Body=OWNER.encode(), **encryption())
 
 
-def main():
+def main() -> None:
     settings = config.Config(connect_timeout=5, read_timeout=10, retries={"total_max_attempts": 2})
     client = boto3.client("s3", endpoint_url=ENDPOINT, verify=CA, config=settings, **login())
     probe = f"{DIRECTORY}/probe"

@@ -4,24 +4,13 @@
 # is the declared size of the volume.
 set -eu
 servers=$1 synchronous=$2 minutes=$3 bytes=${4:-}
-# The application can leave objects in its database that are called like PostgreSQL's own: only these must be found.
-export PGOPTIONS='-c search_path=pg_catalog,pg_temp'
+here=${0%/*}
+. "$here/common.sh"
 
 healthy=true
 problem() {
   echo "$*"
   healthy=false
-}
-
-ask() {
-  psql --no-psqlrc --quiet --tuples-only --no-align --username=postgres --dbname=postgres --command="$1"
-}
-
-# problems_in FILE OPTION...
-problems_in() {
-  file=${0%/*}/$1
-  shift
-  psql --no-psqlrc --quiet --tuples-only --no-align --username=postgres --set=ON_ERROR_STOP=1 --file="$file" "$@"
 }
 
 pods="kubectl get pods --namespace nx-persistent --selector cnpg.io/podRole=instance --output wide"
@@ -67,17 +56,11 @@ if [ -n "$lost" ]; then
     "catch up from the archive, delete its pod and volume claim, and the operator clones it again: $pods"
 fi
 
-# On each replica, over the connection that replication uses.
-certificates=/controller/certificates
-on_replica() {
-  psql --no-psqlrc --quiet --tuples-only --no-align --command="$2" "host=$1 dbname=postgres user=streaming_replica connect_timeout=5
-    sslmode=require sslcert=$certificates/streaming_replica.crt sslkey=$certificates/streaming_replica.key"
-}
 replicas=$(ask "select application_name || '/' || host(client_addr) from pg_stat_replication
                  where usename = 'streaming_replica' and state = 'streaming'
                    and exists (select from pg_replication_slots where slot_name = 'nx_debezium')")
 for replica in $replicas; do
-  if ! copied=$(on_replica "${replica#*/}" "select count(*) from pg_replication_slots where slot_name = 'nx_debezium'
+  if ! copied=$(ask_other "${replica#*/}" "select count(*) from pg_replication_slots where slot_name = 'nx_debezium'
       and synced and not temporary and wal_status <> 'lost' and not conflicting" 2>&1); then
     problem "${replica%/*} could not be asked for its copy of Debezium's slot: $(printf '%s' "$copied" | tr '\n' ' ')"
   elif [ "$copied" != 1 ]; then
@@ -87,9 +70,9 @@ for replica in $replicas; do
   fi
 done
 
-archive=$(problems_in archive-problems.sql --dbname=postgres --set=minutes="$minutes")
+archive=$(sql --file="$here/archive-problems.sql" --set=minutes="$minutes")
 [ -z "$archive" ] || problem "$archive. Drain no node and switch no primary over until then: the former primary would not come back"
 
-others=$(problems_in primary-problems.sql --dbname=nx_seller_core --set=declared="$bytes")
+others=$(sql --file="$here/primary-problems.sql" --dbname=nx_seller_core --set=declared="$bytes")
 [ -z "$others" ] || problem "$others"
 "$healthy"

@@ -1,19 +1,20 @@
 import type * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
-import type { ClusterApi } from "../../cluster/api.ts";
-import type { NodePool, PgBouncerSettings, PostgresqlSettings, RolePools } from "../../settings/index.ts";
+import { backupStore } from "../../settings/index.ts";
+import { rolePools } from "../../settings/pooled-connections.ts";
 import type { Connection } from "../../contract/connection.ts";
 import { serviceHost } from "../../contract/names.ts";
 import type { PostgresqlStore, SharedVariables } from "../../contract/stores.ts";
-import { checksum, readFiles } from "../../kubernetes/config-files.ts";
-import { initJob } from "../../kubernetes/init-job.ts";
+import { readFiles } from "../../kubernetes/config-files.ts";
 import { configMap, disruptionBudget, metadataOf, opaqueSecret } from "../../kubernetes/objects.ts";
 import { service } from "../../kubernetes/service.ts";
 import { keepsSize } from "../../kubernetes/volume-sizes.ts";
 import { RoleSecret } from "../../passwords/role-secret.ts";
 import { database, roles } from "../names.ts";
 import { timezone } from "../parameters.ts";
+import type { StoreContext } from "../../store/context.ts";
+import { sqlJob } from "../../store/sql-job.ts";
 import type { ClusterSpec, DatabaseSpec, PoolerSpec } from "./api.ts";
 import { primaryUpdateMethod, virtualHostedFile } from "./backup-store.ts";
 import { Backups, type BackupsArgs } from "./backups.ts";
@@ -21,9 +22,8 @@ import { clusterSpec, metricQueries, startupProbePatch } from "./cluster.ts";
 import { hibernation, plannedClusters, type PlannedCluster } from "./clusters.ts";
 import { connectionsOf } from "./connections.ts";
 import { databaseSpec } from "./database.ts";
-import { pooler, primaryOf, replicasOf } from "./endpoints.ts";
+import { initDatabase, pooler, primaryOf, replicasOf } from "./endpoints.ts";
 import { untilFormerIsGone } from "./former.ts";
-import { initPod, job } from "./init.ts";
 import { namespace, poolersOf, port, services } from "./names.ts";
 import { operatorObject } from "./object.ts";
 import { poolerSpec } from "./pooler.ts";
@@ -41,29 +41,11 @@ const shared = path.join(import.meta.dirname, "..");
 /** The operator passes on a changed Secret at once only if it has this label. */
 const reload = { "cnpg.io/reload": "true" };
 
-export interface PostgresqlOnCloudNativePgArgs {
-  readonly settings: PostgresqlSettings;
-  readonly image: string;
-  readonly pooler: {
-    readonly settings: PgBouncerSettings;
-    readonly rolePools?: RolePools | undefined;
-    readonly image: string;
-  };
-  /** Image with the PostgreSQL clients, for the init Job. */
-  readonly clientImage: string;
-  /** Image with Python 3 and psycopg2, for the watchdog. */
-  readonly pythonImage: string;
-  readonly pools: { readonly stateful: NodePool; readonly default: NodePool };
-  readonly storageClass: string;
-  /** Refuse to delete the cluster: the operator deletes its volumes with it. */
-  readonly protect: boolean;
-  readonly api: ClusterApi;
+export interface PostgresqlOnCloudNativePgArgs extends StoreContext, Pick<BackupsArgs, "allowStore"> {
   /** Created when the operator works. */
   readonly operatorReady: readonly pulumi.Resource[];
   /** The clusters that exist already. */
   readonly live: LiveClusters;
-  /** Where backups are, and the image of the plugin's sidecar. @default no backups */
-  readonly backups?: Pick<BackupsArgs, "store" | "image" | "allowStore">;
 }
 
 /**
@@ -90,7 +72,11 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
   constructor(name: string, args: PostgresqlOnCloudNativePgArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:PostgresqlOnCloudNativePg", name, {}, opts);
     const own = { parent: this };
-    const { settings, pools } = args;
+    const { pools } = args;
+    const settings = args.settings.postgresql;
+    const store = backupStore(args.settings);
+    // It also has Python and psycopg2 for the watchdog.
+    const sidecarImage = args.image("barmanCloudSidecar");
     const planned = plannedClusters(settings);
     this.captureRevision = settings.active;
     this.logName = settings.active;
@@ -107,6 +93,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     const secrets = { superuser: this.superuser.secretName, app: this.app.secretName };
 
     const checks = readFiles(import.meta.dirname, [
+      "common.sh",
       "check.sh",
       "started.sh",
       "check-pooler.sh",
@@ -122,17 +109,19 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     const queries = readFiles(shared, [metricQueries.key]);
     const metrics = opaqueSecret(metricQueries.name, { namespace }, queries, own);
     const backups =
-      args.backups &&
+      store &&
       new Backups(
         "nx-postgresql-backups",
         {
-          ...args.backups,
+          store,
+          image: sidecarImage,
+          allowStore: args.allowStore,
           api: args.api,
           settings: settings.backup,
           clusters: planned,
           pool: pools.default,
           key: this.superuser.password,
-          protect: args.protect,
+          protect: args.settings.cluster.protect,
           operatorReady: args.operatorReady,
         },
         own,
@@ -146,7 +135,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     };
     const running = planned.filter(({ isStopped }) => !isStopped).map((plan) => make(plan, first));
     // Waits for no cluster: an update may be waiting for one whose primary hangs.
-    new Watchdog({ cluster: settings.active, image: args.pythonImage, pool: pools.default }, own);
+    new Watchdog({ cluster: settings.active, image: sidecarImage, pool: pools.default }, own);
     const declared = running.map(({ plan, cluster, ready }) => ({
       plan,
       database: this.#database(plan, cluster, ready),
@@ -172,7 +161,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     }
 
     const activeDatabase = declared.filter(({ plan }) => plan.isActive).map((each) => each.database);
-    this.primaryReady = this.#init(active, args.clientImage, pools.default, [...activeDatabase, ...moving]);
+    this.primaryReady = this.#init(args, [...activeDatabase, ...moving]);
     this.connections = connectionsOf(settings, this.app);
     this.sharedVariables = {
       plain: {
@@ -196,18 +185,20 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     dependsOn: readonly pulumi.Resource[],
     backups: Backups | undefined,
   ): { readonly cluster: k8s.apiextensions.CustomResource; readonly ready: pulumi.Input<pulumi.Resource> } {
-    const { settings, image, pools, storageClass } = args;
+    const settings = args.settings.postgresql;
+    const { storageClass, protect } = args.settings.cluster;
+    const store = backupStore(args.settings);
     const archives = backups !== undefined && settings.backup.enabled;
     const spec = clusterSpec({
       name,
       settings,
-      image,
-      pool: pools.stateful,
+      image: args.image("cloudNativePgPostgresql"),
+      pool: args.pools.stateful,
       storageClass,
       secrets,
       scripts: scriptsName,
       backup: clusterBackup({ name, ...(recovery && { recovery }) }, { archives, appSecret: secrets.app }),
-      ...(archives && args.backups && { primaryUpdateMethod: primaryUpdateMethod(args.backups.store) }),
+      ...(archives && store && { primaryUpdateMethod: primaryUpdateMethod(store) }),
     });
     // A recovery that failed leaves a cluster without data: another target makes it again, and it can be deleted at once.
     const isKept = recovery === undefined || mayHaveData(name, args.live);
@@ -222,7 +213,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
         ...(archives && backups.clusterAnnotations),
       },
       // Stopping it was the first of two steps: the next update may delete it.
-      protect: args.protect && !isStopped && isKept,
+      protect: protect && !isStopped && isKept,
       // Where the data came from matters only until it is there.
       ...(isKept
         ? { ignoreChanges: ["spec.bootstrap"] }
@@ -257,33 +248,43 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
   #pooler(
     cluster: string,
     poolMode: "transaction" | "session",
-    { pooler: { settings, rolePools, image }, pools }: PostgresqlOnCloudNativePgArgs,
+    { settings, image, pools }: PostgresqlOnCloudNativePgArgs,
     dependsOn: readonly pulumi.Input<pulumi.Resource>[],
   ): pulumi.Resource {
     const name = poolersOf(cluster)[poolMode];
-    const common = { name, cluster, poolMode, settings, rolePools, image, pool: pools.stateful };
+    const common = {
+      name,
+      cluster,
+      poolMode,
+      settings: settings.pgbouncer,
+      rolePools: rolePools(settings),
+      image: image("cloudNativePgPooler"),
+      pool: pools.stateful,
+    };
     const made = operatorObject<PoolerSpec>("Pooler", name, poolerSpec({ ...common, scripts: scriptsName }), {
       parent: this,
       dependsOn: [...dependsOn],
       waitFor: "jsonpath={.status.phase}=active",
     });
-    if (settings.replicas > 1) disruptionBudget(metadataOf(name, { namespace }), pooler(name), { parent: this });
+    if (settings.pgbouncer.replicas > 1)
+      disruptionBudget(metadataOf(name, { namespace }), pooler(name), { parent: this });
     return made;
   }
 
-  #init(cluster: string, image: string, pool: NodePool, dependsOn: readonly pulumi.Resource[]): pulumi.Resource {
-    const files = { ...readFiles(import.meta.dirname, ["init.sh"]), ...readFiles(shared, ["ownership.sql"]) };
-    const scripts = configMap(job, { namespace }, files, { parent: this });
-    const pod = initPod({
-      image,
-      pool,
-      secrets: { superuser: this.superuser.secretName, app: this.app.secretName },
-      checksums: { files: checksum(files), cluster, superuser: this.superuser.checksum, app: this.app.checksum },
-    });
-    return initJob(
-      job,
-      { namespace, pod },
-      { parent: this, dependsOn: [...dependsOn, scripts, this.superuser, this.app] },
+  /** Runs again with each new password, and ends when the operator has set it. */
+  #init(context: StoreContext, dependsOn: readonly pulumi.Resource[]): pulumi.Resource {
+    return sqlJob(
+      "nx-postgresql-init",
+      { ...context, postgresql: this },
+      {
+        endpoint: initDatabase,
+        container: "init",
+        files: { ...readFiles(import.meta.dirname, ["init.sql"]), ...readFiles(shared, ["ownership.sql"]) },
+        secrets: { app: this.app.secretName },
+        env: { AWAITED: "app" },
+        checksums: { superuser: this.superuser.checksum, app: this.app.checksum },
+      },
+      { parent: this, dependsOn: [...dependsOn, this.superuser, this.app] },
     );
   }
 }

@@ -4,24 +4,19 @@
 # PostgreSQL completes a copy only while Debezium reads, so the wait ends after SECONDS.
 set -eu
 primary=$1 seconds=$2
-export PGOPTIONS='-c search_path=pg_catalog,pg_temp' PGCONNECT_TIMEOUT=3
-
-ask() {
-  psql --no-psqlrc --quiet --tuples-only --no-align --dbname="dbname=postgres $1" --command="$2"
-}
+. "${0%/*}/common.sh"
 usable="failover and not temporary and invalidation_reason is null"
 
-waits=$(ask user=postgres "select pg_is_in_recovery() and now() < pg_postmaster_start_time() + interval '$seconds s'")
+waits=$(ask "select pg_is_in_recovery() and now() < pg_postmaster_start_time() + interval '$seconds s'")
 [ "$waits" = t ] || exit 0
 
-certificate=/controller/certificates/streaming_replica
 # If the primary does not answer, a failover needs this replica.
-slots=$(ask "host=$primary user=streaming_replica sslcert=$certificate.crt sslkey=$certificate.key" \
+slots=$(ask_other "$primary" \
   "select coalesce(json_agg(slot), '[]')
    from (select slot_name, catalog_xmin, pg_current_wal_flush_lsn() as flushed from pg_replication_slots where $usable) slot") || exit 0
 
 # A copy from before an absence looks usable until the replica replays the vacuum that invalidates it.
-missing=$(ask user=postgres "
+missing=$(ask "
   select string_agg(slot_name, ', ')
   from json_to_recordset('$slots') as original (slot_name name, catalog_xmin xid, flushed pg_lsn)
   where not exists (select from pg_replication_slots

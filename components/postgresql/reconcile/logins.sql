@@ -1,20 +1,8 @@
--- A login for each client in the file VERIFIERS, which has their passwords; idempotent. It passes over a client that cannot have one,
+-- A login for each client in the file `verifiers`, which has their passwords; idempotent. It passes over a client that cannot have one,
 -- so that the others get theirs: reconcile.sql reports it.
-\set ON_ERROR_STOP on
 -- The update shows the last line of a failure.
 \set VERBOSITY terse
-\set verifiers `cat "$VERIFIERS"`
-\o /dev/null
-
--- The SQL contains the verifiers: it must not be logged, nor recorded by pg_stat_statements.
-set log_statement = 'none';
-set log_min_duration_statement = -1;
-set log_min_duration_sample = -1;
-set log_transaction_sample_rate = 0;
-set log_min_error_statement = 'panic';
-set pg_stat_statements.track = 'none';
-set pgaudit.log = 'none';
-set client_min_messages = warning;
+\set verifiers `cat "$CREDENTIALS/clients/verifiers"`
 
 -- psql puts no variables into a DO block.
 set data_layer.verifiers = :'verifiers';

@@ -12,16 +12,9 @@ for role in app superuser; do
   # Without that file, the init container has just applied it.
   if [ -s "$applied" ]; then
     [ "$mounted" != "$(cat "$applied")" ] || continue
-    sql --file=- <<'END'
+    sql --file="$(dirname "$0")/unlogged.sql" --file=- <<'END'
 \set name `cat "$LOGIN/username"`
 \set password `cat "$LOGIN/password"`
-set log_statement = 'none';
-set log_min_duration_statement = -1;
-set log_min_duration_sample = -1;
-set log_transaction_sample_rate = 0;
-set log_min_error_statement = 'panic';
-set pg_stat_statements.track = 'none';
-set pgaudit.log = 'none';
 set statement_timeout = '2s';
 alter role :"name" password :'password';
 END

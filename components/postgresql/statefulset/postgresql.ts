@@ -1,8 +1,8 @@
 import type * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
-import type { ClusterApi } from "../../cluster/api.ts";
-import type { NodePool, PgBouncerSettings, PostgresqlSettings, RolePools, ServerName } from "../../settings/index.ts";
+import type { ServerName } from "../../settings/index.ts";
+import { rolePools } from "../../settings/pooled-connections.ts";
 import type { Address } from "../../contract/address.ts";
 import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
 import type { PostgresqlStore, SharedVariables } from "../../contract/stores.ts";
@@ -12,10 +12,11 @@ import { configMap } from "../../kubernetes/objects.ts";
 import type { PodArgs } from "../../kubernetes/pod.ts";
 import { service } from "../../kubernetes/service.ts";
 import { statefulSet, type StatefulSetArgs } from "../../kubernetes/stateful-set.ts";
-import type { VolumeClaims } from "../../kubernetes/volume-claims.ts";
 import { RoleSecret } from "../../passwords/role-secret.ts";
 import { database, roles } from "../names.ts";
 import { timezone } from "../parameters.ts";
+import type { StoreContext } from "../../store/context.ts";
+import { unloggedSession } from "../../store/sql-job.ts";
 import { postgresql, primary, replica, server } from "./endpoints.ts";
 import { PostgresqlExporters } from "./exporters/exporters.ts";
 import {
@@ -61,24 +62,9 @@ const scripts = [
 /** Folder of what all implementations share. */
 const shared = path.join(import.meta.dirname, "..");
 
-export interface PostgresqlArgs {
-  readonly settings: PostgresqlSettings;
-  readonly image: string;
-  readonly pooler: {
-    readonly settings: PgBouncerSettings;
-    readonly rolePools?: RolePools | undefined;
-    readonly image: string;
-  };
-  readonly pool: NodePool;
-  readonly volumeClaims: VolumeClaims;
-  readonly api: ClusterApi;
+export interface PostgresqlArgs extends StoreContext {
   /** The server that serves as the primary before the update; undefined if none does. */
   readonly livePrimary: ServerName | undefined;
-  /** @default no metrics */
-  readonly exporters?: {
-    readonly settings: ExporterSettings;
-    readonly images: { readonly postgresql: string; readonly pgbouncer: string };
-  };
 }
 
 /**
@@ -105,7 +91,8 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
 
   constructor(name: string, args: PostgresqlArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Postgresql", name, {}, opts);
-    const { settings, pool } = args;
+    const { exporters } = args;
+    const settings = args.settings.postgresql;
     const own = { parent: this };
     const { namespace } = primary;
     this.captureRevision = settings.primaryServer;
@@ -129,6 +116,7 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
     const files = {
       ...readFiles(import.meta.dirname, scripts),
       ...readFiles(shared, ["ownership.sql", "primary-problems.sql"]),
+      ...unloggedSession(),
     };
     const config = configMap(scriptsName, postgresql, files, own);
     service(primaryName, { endpoint: primary }, own);
@@ -162,24 +150,24 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
       dependsOn: [...primaryInputs.dependsOn, ...(otherServerLost || isStandbyFirst ? [standby] : [])],
     });
 
-    const metrics = args.exporters && this.#metricsLogin(name, args.exporters.settings);
+    const metrics = exporters && this.#metricsLogin(name, exporters);
     const pooler = new PgBouncer(
       pgbouncer.name,
-      { ...args.pooler, pool, roles: { superuser: this.superuser, app: this.app }, ...(metrics && { metrics }) },
+      {
+        settings: args.settings.pgbouncer,
+        rolePools: rolePools(args.settings),
+        image: args.image("pgbouncer"),
+        pool: args.pools.stateful,
+        roles: { superuser: this.superuser, app: this.app },
+        ...(metrics && { metrics }),
+      },
       // The pooler used to belong to the layer itself.
       { ...own, aliases: [{ parent: opts?.parent ?? pulumi.rootStackResource }] },
     );
-    if (args.exporters && metrics) {
-      const { superuser, primary, pooled, primaryReady } = this;
-      const { settings, images } = args.exporters;
+    if (exporters && metrics) {
       new PostgresqlExporters(
         `${name}-exporters`,
-        {
-          settings,
-          images: { ...images, client: args.image },
-          ...{ primary, pooled, superuser, primaryReady, pooler },
-          login: metrics,
-        },
+        { ...args, exporters, postgresql: this, pooler, login: metrics },
         own,
       );
     }
@@ -220,7 +208,7 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
 
   #server(
     name: ServerName,
-    { settings, image, pool, volumeClaims }: PostgresqlArgs,
+    { settings: { postgresql: settings }, image, pools, volumeClaims }: PostgresqlArgs,
     secrets: CredentialSecrets,
     pod: (args: ServerPodArgs) => PodArgs,
     run: Pick<ServerPodArgs, "checksums"> & Pick<StatefulSetArgs, "dependsOn" | "guards" | "running">,
@@ -235,7 +223,14 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
         serviceName: headlessName(name),
         replicas: 1,
         running: run.running,
-        pod: pod({ name, settings, image, pool, secrets, checksums: run.checksums }),
+        pod: pod({
+          name,
+          settings,
+          image: image("postgresql"),
+          pool: pools.stateful,
+          secrets,
+          checksums: run.checksums,
+        }),
         volumeClaims,
         volumeSize: settings.storage,
         ...(run.guards && { guards: run.guards }),

@@ -14,7 +14,7 @@ export async function queryOn(
   query: string,
 ): Promise<readonly string[]> {
   const place = { namespace: server(name).namespace, pod: `${name}-0`, container: "postgresql" };
-  const argv = [...psql, "--username=postgres", `--command=${query}`];
+  const argv = [...psql, `--command=${query}`];
   const printed = await api.execute(place, { purpose, argv });
   return printed.split("\n").filter((line) => line !== "");
 }

@@ -3,6 +3,7 @@ import { checksum, type Files } from "../../kubernetes/config-files.ts";
 /** Read anew whenever they run, or only by a server whose role changes, which restarts it: a change needs no restart. */
 const withoutRestart = [
   "adopt-passwords.sh",
+  "unlogged.sql",
   "alive.sh",
   "alive-replica.sh",
   "check.sh",

@@ -48,8 +48,6 @@ preferred() {
 }
 
 rm -f "$BACKUP"/*
-REDISCLI_AUTH=$(cat "$mounted_password")
-export REDISCLI_AUTH
 # Network policies may open a new pod's connections only after some seconds.
 attempts=0
 until shards "$HOST" >"$BACKUP/shards"; do
@@ -60,7 +58,7 @@ done
 while read -r id slots addresses; do
   # shellcheck disable=SC2086 # words of a line
   from=$(preferred $addresses)
-  redis-cli -h "$from" -p "$PORT" --rdb "$BACKUP/$id.rdb" </dev/null >&2
+  ask_within '' -h "$from" --rdb "$BACKUP/$id.rdb" </dev/null >&2
   # Slots move when masters are added, and a replica can be given to another master.
   shards "$from" | grep -F " $slots " | grep -qwF "$from" ||
     fail "$from has other slots than when the backup began, or does not answer: the backup might not have all keys"

@@ -69,7 +69,7 @@ promote() {
 # across COMMAND ARGUMENTS: runs one of redis-cli's commands for a whole cluster.
 across() {
   log "redis-cli --cluster $*"
-  REDISCLI_AUTH=$(cat "$mounted_password") redis-cli --cluster "$@" --cluster-yes </dev/null
+  ask_within '' --cluster "$@" --cluster-yes </dev/null
 }
 
 # carry_out STEPS: fails if a node refused one of them.

@@ -5,14 +5,7 @@
 \set reader `cat "$CREDENTIALS/search/username"`
 \set password `cat "$CREDENTIALS/search/password"`
 
--- The SQL contains the password: it must not be logged, nor recorded by pg_stat_statements.
-set log_statement = 'none';
-set log_min_duration_statement = -1;
-set log_min_error_statement = 'panic';
-set pg_stat_statements.track = 'none';
-set password_encryption = 'scram-sha-256';
-set client_min_messages = warning;
-
+begin;
 select format('create role %I', :'reader') where not exists (select from pg_roles where rolname = :'reader')
 \gexec
 alter role :"reader" login connection limit :connections valid until 'infinity' password :'password';
@@ -99,8 +92,7 @@ select distinct format('revoke all on %s from %I', c.oid::regclass, :'reader')
  where d.refobjid = quote_ident(:'reader')::regrole and d.dbid = (select oid from pg_database where datname = current_database())
    and c.relnamespace <> 'debezium'::regnamespace
 \gexec
-\o /dev/null
 select debezium.search_grant();
-\o
 \ir describe.sql
 \ir reading.sql
+commit;

@@ -13,7 +13,7 @@ login="Authorization: Basic $(printf '%s:%s' "$SNAPSHOTS_USER" "$TYPESENSE_API_K
 
 # request SECONDS METHOD PATH
 request() {
-  timeout "$1" bash "$(dirname "$0")/request.sh" "${@:2}"
+  METHOD=$2 timeout "$1" bash "$(dirname "$0")/http.sh" "$NODE" "$3"
 }
 
 # A copy that fills a volume can stop its node until somebody restarts it. The other nodes have the same data on volumes of
@@ -56,7 +56,6 @@ done
 for _ in {1..30}; do
   is_busy=false
   for NODE in $HOSTS; do
-    export NODE
     snapshot
     case $? in
       0)

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import path from "node:path";
 import { readFiles } from "../../kubernetes/config-files.ts";
 import { backupAnnotations } from "../../object-store/annotations.ts";
 import { backupJobs } from "../../object-store/backup-jobs.ts";
@@ -21,7 +22,10 @@ export class TypesenseBackups extends pulumi.ComponentResource {
         namespace: typesense.namespace,
         store,
         settings: args.settings.backup,
-        scripts: readFiles(import.meta.dirname, ["request.sh", "snapshot.sh", "fetch.sh", "restore.sh"]),
+        scripts: {
+          ...readFiles(path.join(import.meta.dirname, ".."), ["http.sh"]),
+          ...readFiles(import.meta.dirname, ["snapshot.sh", "fetch.sh", "restore.sh"]),
+        },
         backup: { name: backupName, pod: (login) => backupPod({ ...args, login }) },
         restore: {
           name: restoreName,

@@ -1,7 +1,6 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import type { ClientOf } from "../../settings/clients.ts";
-import type { NodePool } from "../../settings/index.ts";
+import { clientsOf, type ClientOf } from "../../settings/clients.ts";
 import { portName } from "../../contract/endpoint.ts";
 import { reconcilers } from "../../contract/reconcilers.ts";
 import type { SearchStore } from "../../contract/stores.ts";
@@ -9,17 +8,14 @@ import { checksum, readFiles } from "../../kubernetes/config-files.ts";
 import { configMap, metadataOf, opaqueSecret } from "../../kubernetes/objects.ts";
 import { configFiles, restrictedPod, secretFiles, withFastEviction, type PodArgs } from "../../kubernetes/pod.ts";
 import { checksumsOf, ClientLogin } from "../../passwords/client-login.ts";
-import { typesense, typesenseKeys } from "../endpoint.ts";
-import { key, protocol } from "../pods.ts";
+import { typesense, typesenseKeys, urlOf } from "../endpoint.ts";
+import { key } from "../pods.ts";
+import type { StoreContext } from "../../store/context.ts";
 
 const { name, namespace } = reconcilers.typesense;
 
-export interface TypesenseKeysArgs {
-  readonly clients: readonly ClientOf<"typesense">[];
+export interface TypesenseKeysArgs extends StoreContext {
   readonly typesense: SearchStore;
-  /** Node.js: Typesense's image has no HTTP client. */
-  readonly image: string;
-  readonly pool: NodePool;
 }
 
 /**
@@ -31,12 +27,12 @@ export const keyRights = ({ search = [], write }: ClientOf<"typesense">["rights"
     ? { actions: ["documents:*", "collections:get"], collections: write }
     : { actions: ["documents:search"], collections: search };
 
-function keysPod({ image, pool }: TypesenseKeysArgs, checksums: PodArgs["checksums"]): PodArgs {
+function keysPod({ image, pools }: TypesenseKeysArgs, checksums: PodArgs["checksums"]): PodArgs {
   const tcpCheck = { tcpSocket: { port: portName(typesenseKeys, "probes") } };
   return {
     labels: typesenseKeys.pods,
     checksums,
-    pool: withFastEviction(pool),
+    pool: withFastEviction(pools.default),
     spread: typesenseKeys.pods,
     uid: typesense.uid,
     gracePeriod: 5,
@@ -44,12 +40,13 @@ function keysPod({ image, pool }: TypesenseKeysArgs, checksums: PodArgs["checksu
     initContainers: [],
     container: {
       name: "keys",
-      image,
+      // Typesense's image has no HTTP client.
+      image: image("node"),
       command: ["node", "/scripts/keys.mjs"],
       env: {
         KEYS: "/credentials/keys",
         PORT: String(typesenseKeys.ports.probes),
-        TYPESENSE_URL: `${protocol}://${typesense.host}:${typesense.port}`,
+        TYPESENSE_URL: urlOf(typesense.host),
         TYPESENSE_API_KEY: key,
         INTERVAL_MS: "10000",
       },
@@ -70,7 +67,7 @@ export class TypesenseKeys extends pulumi.ComponentResource {
   constructor(args: TypesenseKeysArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:TypesenseKeys", name, {}, opts);
     const own = { parent: this };
-    const clients = args.clients.map((client) => ({
+    const clients = clientsOf(args.settings.clients, "typesense").map((client) => ({
       login: new ClientLogin({ store: "typesense", namespace }, client, own),
       rights: keyRights(client.rights),
     }));

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { buildSync } from "esbuild";
 import { join } from "node:path";
 import { eventually } from "./eventually.ts";
 import { apply, exec, get, kubectl, type Named, type Pod } from "./kubernetes.ts";
@@ -24,7 +24,17 @@ export class ApplicationPod {
   /** @param script file of this folder */
   constructor(name: string, script: string, place: Place = { namespace: "nx-backend" }) {
     this.#pod = { ...place, name };
-    this.#script = readFileSync(join(import.meta.dirname, script), "utf8");
+    // The libraries are in the pod's image, and the examples of pages in its /tmp.
+    const { outputFiles } = buildSync({
+      entryPoints: [join(import.meta.dirname, script)],
+      bundle: true,
+      write: false,
+      platform: "node",
+      format: "esm",
+      packages: "external",
+      external: ["/tmp/application/*"],
+    });
+    this.#script = outputFiles[0]?.text ?? "";
   }
 
   /** Starts the pod, and waits until it runs. */

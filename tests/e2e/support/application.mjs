@@ -11,6 +11,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Admin, Consumer, Producer, stringDeserializers, stringSerializers } from "@platformatic/kafka";
 import { Cluster } from "ioredis";
 import pg from "pg";
+import { fetchTypesense, platformaticOptions, postgresqlOptions, redisArguments } from "./store-options.ts";
 
 const [command, first, stopFile] = process.argv.slice(2);
 
@@ -33,20 +34,13 @@ const filesIn = (...folders) =>
 /** The settings by name, without the common prefix. */
 function settings() {
   const all = { ...filesIn("/config", "/secret"), ...JSON.parse(process.env.OVERRIDES ?? "{}") };
-  return Object.fromEntries(Object.entries(all).map(([name, value]) => [name.replace("APP_ENV_", ""), value]));
+  return (name) => all[`APP_ENV_${name}`];
 }
 
 /** Opens a connection to each store; throws when the store refuses the login. */
 const stores = {
   async postgresql(env) {
-    const client = new pg.Client({
-      host: env.POSTGRES_HOST,
-      port: Number(env.POSTGRES_PORT),
-      database: env.POSTGRES_DATABASE,
-      user: env.POSTGRES_USERNAME,
-      password: env.POSTGRES_PASSWORD,
-      connectionTimeoutMillis: connectTimeout,
-    });
+    const client = new pg.Client({ ...postgresqlOptions("", env), connectionTimeoutMillis: connectTimeout });
     // the next query reports a lost connection
     client.on("error", () => undefined);
     await client.connect();
@@ -59,16 +53,18 @@ const stores = {
   },
 
   async redis(env) {
-    const nodes = env.CACHE_REDIS_CLUSTER_NODES.split(",").map((node) => {
-      const [host, port] = node.split(":");
-      return { host, port: Number(port) };
-    });
-    const cluster = new Cluster(nodes, {
-      lazyConnect: true,
-      clusterRetryStrategy: () => null,
-      slotsRefreshTimeout: connectTimeout,
-      redisOptions: { password: env.CACHE_REDIS_PASSWORD, connectTimeout, maxRetriesPerRequest: 1 },
-    });
+    const cluster = new Cluster(
+      ...redisArguments(
+        {
+          lazyConnect: true,
+          clusterRetryStrategy: () => null,
+          slotsRefreshTimeout: connectTimeout,
+          redisOptions: { connectTimeout, maxRetriesPerRequest: 1 },
+        },
+        "CACHE",
+        env,
+      ),
+    );
     let last = new Error("no node of the Redis Cluster answers");
     cluster.on("node error", (error) => (last = error));
     cluster.on("error", (error) => (last = error.lastNodeError ?? error));
@@ -91,12 +87,7 @@ const stores = {
     const topic = "application";
     const options = {
       clientId: topic,
-      bootstrapBrokers: env.KAFKA_BROKERS.split(","),
-      sasl: {
-        mechanism: env.KAFKA_SASL_MECHANISM,
-        username: env.KAFKA_SASL_USERNAME,
-        password: env.KAFKA_SASL_PASSWORD,
-      },
+      ...platformaticOptions(env),
       retries: 0,
       connectTimeout,
       timeout: 10_000,
@@ -137,12 +128,15 @@ const stores = {
 
   async typesense(env) {
     const call = async (method, path, body, accepted = []) => {
-      const response = await fetch(`${env.TYPESENSE_PROTOCOL}://${env.TYPESENSE_HOST}:${env.TYPESENSE_PORT}${path}`, {
-        method,
-        headers: { "X-TYPESENSE-API-KEY": env.TYPESENSE_API_KEY },
-        signal: AbortSignal.timeout(10_000),
-        body: body === undefined ? undefined : JSON.stringify(body),
-      });
+      const response = await fetchTypesense(
+        path,
+        {
+          method,
+          signal: AbortSignal.timeout(10_000),
+          body: body === undefined ? undefined : JSON.stringify(body),
+        },
+        env,
+      );
       const text = await response.text();
       if (!response.ok && !accepted.includes(response.status)) throw new Error(`${response.status} ${text}`);
       return text;

@@ -10,8 +10,8 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Admin, Consumer, stringDeserializers } from "@platformatic/kafka";
 import pg from "pg";
+import { fetchTypesense, platformaticOptions, postgresqlOptions } from "./store-options.ts";
 
-const env = (name) => process.env[`APP_ENV_${name}`];
 const print = (line) => process.stdout.write(`${JSON.stringify(line)}\n`);
 
 /** The n-th change; idempotent. Every five changes insert three rows, update the second and delete the first. */
@@ -25,15 +25,7 @@ function statement(n) {
 }
 
 async function connect() {
-  const client = new pg.Client({
-    host: env("POSTGRES_HOST"),
-    port: Number(env("POSTGRES_PORT")),
-    database: env("POSTGRES_DATABASE"),
-    user: env("POSTGRES_USERNAME"),
-    password: env("POSTGRES_PASSWORD"),
-    connectionTimeoutMillis: 5000,
-    query_timeout: 15_000,
-  });
+  const client = new pg.Client({ ...postgresqlOptions(), connectionTimeoutMillis: 5000, query_timeout: 15_000 });
   // the next query reports a lost connection
   client.on("error", () => undefined);
   await client.connect();
@@ -76,19 +68,12 @@ async function commit(numbers, onCommitted) {
 
 const kafka = {
   clientId: "cdc",
-  bootstrapBrokers: env("KAFKA_BROKERS").split(","),
-  sasl: {
-    mechanism: env("KAFKA_SASL_MECHANISM"),
-    username: env("KAFKA_SASL_USERNAME"),
-    password: env("KAFKA_SASL_PASSWORD"),
-  },
+  ...platformaticOptions(),
 };
 
 async function typesense(method, path, body, accepted = []) {
-  const address = `${env("TYPESENSE_PROTOCOL")}://${env("TYPESENSE_HOST")}:${env("TYPESENSE_PORT")}`;
-  const response = await fetch(`${address}${path}`, {
+  const response = await fetchTypesense(path, {
     method,
-    headers: { "X-TYPESENSE-API-KEY": env("TYPESENSE_API_KEY") },
     body,
     signal: AbortSignal.timeout(20_000),
   });

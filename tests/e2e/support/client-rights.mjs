@@ -7,8 +7,7 @@ import { Cluster } from "ioredis";
 import { Kafka, logLevel } from "kafkajs";
 import pg from "pg";
 import { Client } from "typesense";
-
-const env = (name) => process.env[`APP_ENV_${name}`];
+import { kafkaOptions, postgresqlOptions, redisArguments, typesenseOptions } from "./store-options.ts";
 
 const orRefusal = (result) => result.catch((error) => ({ refused: error.message }));
 
@@ -20,51 +19,23 @@ async function inTurn(items, action) {
 
 async function redis(use) {
   const redisOptions = {
-    username: env(`${use}_REDIS_USERNAME`),
-    password: env(`${use}_REDIS_PASSWORD`),
     maxRetriesPerRequest: null,
   };
-  const cluster = new Cluster(env(`${use}_REDIS_CLUSTER_NODES`).split(","), {
-    redisOptions,
-    slotsRefreshTimeout: 15_000,
-  });
+  const cluster = new Cluster(...redisArguments({ redisOptions, slotsRefreshTimeout: 15_000 }, use));
   await once(cluster, "ready").catch((error) => Promise.reject(error.lastNodeError ?? error));
   return cluster;
 }
 
 async function postgresql(mode = "", login = {}) {
-  const client = new pg.Client({
-    host: env(`POSTGRES_${mode}HOST`),
-    port: Number(env("POSTGRES_PORT")),
-    database: env(`POSTGRES_${mode}DATABASE`),
-    user: env("POSTGRES_USERNAME"),
-    password: env("POSTGRES_PASSWORD"),
-    ...login,
-  });
+  const client = new pg.Client({ ...postgresqlOptions(mode), ...login });
   await client.connect();
   return client;
 }
 
-const kafka = () =>
-  new Kafka({
-    brokers: env("KAFKA_BROKERS").split(","),
-    sasl: {
-      mechanism: env("KAFKA_SASL_MECHANISM"),
-      username: env("KAFKA_SASL_USERNAME"),
-      password: env("KAFKA_SASL_PASSWORD"),
-    },
-    connectionTimeout: 10_000,
-    logLevel: logLevel.NOTHING,
-  });
+const kafka = () => new Kafka({ ...kafkaOptions(), connectionTimeout: 10_000, logLevel: logLevel.NOTHING });
 
 const typesense = () =>
-  new Client({
-    nodes: [{ protocol: env("TYPESENSE_PROTOCOL"), host: env("TYPESENSE_HOST"), port: env("TYPESENSE_PORT") }],
-    apiKey: env("TYPESENSE_API_KEY"),
-    connectionTimeoutSeconds: 30,
-    numRetries: 0,
-    logLevel: "silent",
-  });
+  new Client({ ...typesenseOptions(), connectionTimeoutSeconds: 30, numRetries: 0, logLevel: "silent" });
 
 const commands = {
   /** The rows of each statement. */

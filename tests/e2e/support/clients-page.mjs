@@ -8,9 +8,9 @@ import { existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Kafka, logLevel } from "kafkajs";
 import pg from "pg";
+import { fetchTypesense, kafkaOptions, postgresqlOptions } from "./store-options.ts";
 
 const folder = "/tmp/application";
-const env = (name) => process.env[`APP_ENV_${name}`];
 
 function write({ file, text }) {
   const path = join(folder, file);
@@ -40,28 +40,14 @@ async function run(sections) {
 }
 
 async function cleanPostgresql() {
-  const client = new pg.Client({
-    host: env("POSTGRES_HOST"),
-    port: Number(env("POSTGRES_PORT")),
-    database: env("POSTGRES_DATABASE"),
-    user: env("POSTGRES_USERNAME"),
-    password: env("POSTGRES_PASSWORD"),
-  });
+  const client = new pg.Client(postgresqlOptions());
   await client.connect();
   await client.query("drop schema if exists example cascade");
   await client.end();
 }
 
 async function cleanKafka() {
-  const admin = new Kafka({
-    brokers: env("KAFKA_BROKERS").split(","),
-    sasl: {
-      mechanism: env("KAFKA_SASL_MECHANISM"),
-      username: env("KAFKA_SASL_USERNAME"),
-      password: env("KAFKA_SASL_PASSWORD"),
-    },
-    logLevel: logLevel.NOTHING,
-  }).admin();
+  const admin = new Kafka({ ...kafkaOptions(), logLevel: logLevel.NOTHING }).admin();
   await admin.connect();
   const topic = "nx.example.notes";
   if ((await admin.listTopics()).includes(topic)) await admin.deleteTopics({ topics: [topic] });
@@ -71,11 +57,7 @@ async function cleanKafka() {
 }
 
 async function cleanTypesense() {
-  const url = `${env("TYPESENSE_PROTOCOL")}://${env("TYPESENSE_HOST")}:${env("TYPESENSE_PORT")}/collections/example`;
-  const { status } = await fetch(url, {
-    method: "DELETE",
-    headers: { "X-TYPESENSE-API-KEY": env("TYPESENSE_API_KEY") },
-  });
+  const { status } = await fetchTypesense("/collections/example", { method: "DELETE" });
   if (![200, 404].includes(status)) throw new Error(`Typesense: ${status}`);
 }
 

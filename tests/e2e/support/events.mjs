@@ -8,14 +8,7 @@ import { createHash, randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka, logLevel } from "kafkajs";
 import pg from "pg";
-
-const env = (name) => process.env[`APP_ENV_${name}`];
-const brokers = env("KAFKA_BROKERS").split(",");
-const login = {
-  mechanism: env("KAFKA_SASL_MECHANISM"),
-  username: env("KAFKA_SASL_USERNAME"),
-  password: env("KAFKA_SASL_PASSWORD"),
-};
+import { kafkaOptions, kcatArguments, postgresqlOptions } from "./store-options.ts";
 
 function print(partition, offset, key, value) {
   const long = value !== null && value.length > 2 ** 16;
@@ -26,13 +19,7 @@ function print(partition, offset, key, value) {
 }
 
 async function query(statements) {
-  const client = new pg.Client({
-    host: env("POSTGRES_HOST"),
-    port: Number(env("POSTGRES_PORT")),
-    database: env("POSTGRES_DATABASE"),
-    user: env("POSTGRES_USERNAME"),
-    password: env("POSTGRES_PASSWORD"),
-  });
+  const client = new pg.Client(postgresqlOptions());
   client.on("notice", ({ severity, message }) => {
     if (severity === "WARNING") process.stdout.write(`${JSON.stringify({ warning: message })}\n`);
   });
@@ -42,13 +29,7 @@ async function query(statements) {
 }
 
 async function kafkajs(topic, count) {
-  const { mechanism, ...user } = login;
-  const kafka = new Kafka({
-    clientId: "events",
-    brokers,
-    logLevel: logLevel.ERROR,
-    sasl: { mechanism: mechanism.toLowerCase(), ...user },
-  });
+  const kafka = new Kafka({ ...kafkaOptions(), clientId: "events", logLevel: logLevel.ERROR });
   const admin = kafka.admin();
   await admin.connect();
   // subscribing to a topic that does not exist fails
@@ -71,15 +52,8 @@ async function kafkajs(topic, count) {
 }
 
 async function librdkafka(topic, count) {
-  const options = {
-    "security.protocol": "SASL_PLAINTEXT",
-    "sasl.mechanism": login.mechanism,
-    "sasl.username": login.username,
-    "sasl.password": login.password,
-  };
-  const properties = Object.entries(options).flatMap(([name, value]) => ["-X", `${name}=${value}`]);
   const read = ["-C", "-q", "-J", "-t", topic, "-o", "beginning", "-c", count];
-  const { stdout, stderr, status } = spawnSync("kcat", ["-b", brokers.join(","), ...properties, ...read], {
+  const { stdout, stderr, status } = spawnSync("kcat", [...kcatArguments(), ...read], {
     maxBuffer: 2 ** 28,
   });
   if (status !== 0) throw new Error(`kcat: ${stderr}`);

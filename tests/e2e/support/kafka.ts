@@ -18,6 +18,13 @@ export const bootstrap = (port: 9092 | 29092): string =>
 
 const home = "/opt/kafka/bin";
 
+/** Runs one of Kafka's tools beside the first broker, which asks for no login. */
+export const toolOnBroker = (tool: string, ...args: readonly string[]): Promise<string> =>
+  exec({ namespace, name: "nx-kafka-0" }, [
+    ...["env", "-u", "KAFKA_LOG4J_OPTS", "KAFKA_HEAP_OPTS=-Xmx128m", "KAFKA_OPTS="],
+    ...[`${home}/kafka-${tool}.sh`, "--bootstrap-server=localhost:29092", ...args],
+  ]);
+
 /** Properties of a client that logs in with SCRAM. */
 export const login = (username: string, password: string): string =>
   [

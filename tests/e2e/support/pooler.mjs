@@ -10,12 +10,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { runner } from "node-pg-migrate";
 import pg from "pg";
 import { DataSource, EntitySchema } from "typeorm";
+import { postgresqlOptions } from "./store-options.ts";
 
 const env = (name) => process.env[`APP_ENV_POSTGRES_${name}`];
-const host = env("HOST");
-const port = Number(env("PORT"));
-const user = env("USERNAME");
-const password = env("PASSWORD");
+const { host, port, user, password } = postgresqlOptions();
 const database = env(process.argv[2]);
 
 async function client(options = {}) {

@@ -12,19 +12,18 @@ import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Cluster, Redis } from "ioredis";
+import { redisArguments } from "./store-options.ts";
 
-const nodes = process.env.APP_ENV_CACHE_REDIS_CLUSTER_NODES.split(",").map((address) => {
-  const [host, port] = address.split(":");
-  return { host, port: Number(port) };
-});
 const passwordNow = () => readFileSync("/secret/APP_ENV_CACHE_REDIS_PASSWORD", "utf8");
 
 function connect() {
-  const cluster = new Cluster(nodes, {
-    slotsRefreshTimeout: 3000,
-    clusterRetryStrategy: () => 200,
-    redisOptions: { password: passwordNow(), connectTimeout: 3000, commandTimeout: 3000, maxRetriesPerRequest: 1 },
-  });
+  const cluster = new Cluster(
+    ...redisArguments({
+      slotsRefreshTimeout: 3000,
+      clusterRetryStrategy: () => 200,
+      redisOptions: { password: passwordNow(), connectTimeout: 3000, commandTimeout: 3000, maxRetriesPerRequest: 1 },
+    }),
+  );
   cluster.on("error", (error) => console.error(error.message));
   return cluster;
 }
@@ -106,7 +105,13 @@ const commands = {
     return numbers.filter((n, index) => values[index] !== n).join(",");
   },
   async login(password) {
-    const client = new Redis({ ...nodes[0], password: password || undefined, lazyConnect: true, retryStrategy: null });
+    const [[node], { redisOptions }] = redisArguments({});
+    const client = new Redis(node, {
+      ...redisOptions,
+      password: password || undefined,
+      lazyConnect: true,
+      retryStrategy: null,
+    });
     client.on("error", () => undefined);
     return client.ping().catch((error) => error.message);
   },

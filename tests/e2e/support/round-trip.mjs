@@ -6,46 +6,25 @@ import { Consumer, Producer, stringDeserializers, stringSerializers } from "@pla
 import { Cluster } from "ioredis";
 import pg from "pg";
 import { Client } from "typesense";
-
-const env = (name) => process.env[`APP_ENV_${name}`];
+import { platformaticOptions, postgresqlOptions, redisArguments, typesenseOptions } from "./store-options.ts";
 
 const kafka = () => ({
   clientId: "round-trip",
-  bootstrapBrokers: env("KAFKA_BROKERS").split(","),
-  sasl: {
-    mechanism: env("KAFKA_SASL_MECHANISM"),
-    username: env("KAFKA_SASL_USERNAME"),
-    password: env("KAFKA_SASL_PASSWORD"),
-  },
+  ...platformaticOptions(),
 });
 
-const typesense = () =>
-  new Client({
-    nodes: [{ protocol: env("TYPESENSE_PROTOCOL"), host: env("TYPESENSE_HOST"), port: env("TYPESENSE_PORT") }],
-    apiKey: env("TYPESENSE_API_KEY"),
-    connectionTimeoutSeconds: 30,
-  });
+const typesense = () => new Client({ ...typesenseOptions(), connectionTimeoutSeconds: 30 });
 
 const commands = {
   async sql(statement) {
-    const client = new pg.Client({
-      host: env("POSTGRES_HOST"),
-      port: Number(env("POSTGRES_PORT")),
-      database: env("POSTGRES_DATABASE"),
-      user: env("POSTGRES_USERNAME"),
-      password: env("POSTGRES_PASSWORD"),
-    });
+    const client = new pg.Client(postgresqlOptions());
     await client.connect();
     return (await client.query(statement)).rows;
   },
 
   /** Stores each key with itself as its value, and reads them. */
   async redis(...keys) {
-    const redisOptions = { password: env("CACHE_REDIS_PASSWORD") };
-    const cluster = new Cluster(env("CACHE_REDIS_CLUSTER_NODES").split(","), {
-      redisOptions,
-      slotsRefreshTimeout: 15_000,
-    });
+    const cluster = new Cluster(...redisArguments({ slotsRefreshTimeout: 15_000 }));
     await Promise.all(keys.map((key) => cluster.set(key, key)));
     return Promise.all(keys.map((key) => cluster.get(key)));
   },

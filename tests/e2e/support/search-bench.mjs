@@ -9,24 +9,14 @@ import { pipeline } from "node:stream/promises";
 import { setTimeout as pause } from "node:timers/promises";
 import pg from "pg";
 import { Client } from "typesense";
+import { postgresqlOptions, typesenseOptions } from "./store-options.ts";
 
-const env = (name) => process.env[`APP_ENV_${name}`];
-const typesense = new Client({
-  nodes: [{ url: `${env("TYPESENSE_PROTOCOL")}://${env("TYPESENSE_HOST")}:${env("TYPESENSE_PORT")}` }],
-  apiKey: env("TYPESENSE_API_KEY"),
-  connectionTimeoutSeconds: 600,
-});
+const typesense = new Client({ ...typesenseOptions(), connectionTimeoutSeconds: 600 });
 const products = typesense.collections("products");
 const found = async (query) => (await products.documents().search({ query_by: "title", per_page: 1, ...query })).found;
 
 async function delays(seconds, notes) {
-  const database = new pg.Pool({
-    host: env("POSTGRES_HOST"),
-    port: Number(env("POSTGRES_PORT")),
-    database: env("POSTGRES_DATABASE"),
-    user: env("POSTGRES_USERNAME"),
-    password: env("POSTGRES_PASSWORD"),
-  });
+  const database = new pg.Pool(postgresqlOptions());
   const [start, run, changes] = [performance.now(), Date.now().toString(36), []];
   const change = async (n) => {
     const word = `${run}x${n}`;

@@ -10,19 +10,12 @@ import { setTimeout as pause } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { Kafka, logLevel } from "kafkajs";
 import { Client } from "typesense";
+import { fetchTypesense, kafkaOptions, typesenseOptions } from "./store-options.ts";
 
-const env = (name) => process.env[`APP_ENV_TYPESENSE_${name}`];
-const url = `${env("PROTOCOL")}://${env("HOST")}:${env("PORT")}`;
 const print = (value) => console.log(JSON.stringify(value));
 const shop = async () => (await import("/tmp/application/shop/database.mjs")).database;
 const products = () =>
-  new Client({
-    nodes: [{ url }],
-    apiKey: env("API_KEY"),
-    numRetries: 0,
-    connectionTimeoutSeconds: 30,
-    logLevel: "silent",
-  })
+  new Client({ ...typesenseOptions(), numRetries: 0, connectionTimeoutSeconds: 30, logLevel: "silent" })
     .collections("products")
     .documents();
 
@@ -97,13 +90,7 @@ async function differences() {
 }
 
 async function expire(statement) {
-  const kafka = (name) => process.env[`APP_ENV_KAFKA_${name}`];
-  const sasl = {
-    mechanism: kafka("SASL_MECHANISM"),
-    username: kafka("SASL_USERNAME"),
-    password: kafka("SASL_PASSWORD"),
-  };
-  const admin = new Kafka({ brokers: kafka("BROKERS").split(","), sasl, logLevel: logLevel.NOTHING }).admin();
+  const admin = new Kafka({ ...kafkaOptions(), logLevel: logLevel.NOTHING }).admin();
   const topic = "nx_seller_core.sale.products";
   const ends = async () =>
     (await admin.fetchTopicOffsets(topic)).map(({ partition, high }) => ({ partition, offset: high }));
@@ -117,7 +104,7 @@ async function expire(statement) {
 }
 
 async function clear() {
-  const typesense = new Client({ nodes: [{ url }], apiKey: env("API_KEY"), connectionTimeoutSeconds: 100 });
+  const typesense = new Client({ ...typesenseOptions(), connectionTimeoutSeconds: 100 });
   const ours = /^nx_search_state$|_nx_\d+$/;
   for (const { name, collection_name } of (await typesense.aliases().retrieve()).aliases) {
     if (ours.test(collection_name)) await typesense.aliases(name).delete();
@@ -129,7 +116,7 @@ async function clear() {
 }
 
 async function request(method, path, body) {
-  print(await (await fetch(url + path, { method, body, headers: { "x-typesense-api-key": env("API_KEY") } })).json());
+  print(await (await fetchTypesense(path, { method, body })).json());
 }
 
 const [command, ...args] = process.argv.slice(2);

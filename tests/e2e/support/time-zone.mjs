@@ -2,10 +2,9 @@
 // `timestamp` and one `timestamptz`, and for a Date that the client itself wrote into `timestamp`.
 import pg from "pg";
 import { DataSource, EntitySchema } from "typeorm";
+import { postgresqlOptions } from "./store-options.ts";
 
-const env = (name) => process.env[`APP_ENV_${name}`];
-const server = { host: env("POSTGRES_HOST"), port: Number(env("POSTGRES_PORT")), database: env("POSTGRES_DATABASE") };
-const password = env("POSTGRES_PASSWORD");
+const { user, ...server } = postgresqlOptions();
 const now = new Date();
 const hours = (time) => Math.round((time - now) / 3_600_000);
 
@@ -15,7 +14,7 @@ const table =
   "zoned timestamptz default now(), written timestamp) on commit drop";
 
 async function nodePg() {
-  const client = new pg.Client({ ...server, user: env("POSTGRES_USERNAME"), password });
+  const client = new pg.Client(postgresqlOptions());
   await client.connect();
   await client.query("begin");
   await client.query(table);
@@ -38,8 +37,7 @@ async function typeOrm() {
   const source = new DataSource({
     type: "postgres",
     ...server,
-    username: env("POSTGRES_USERNAME"),
-    password,
+    username: user,
     entities: [Times],
   });
   await source.initialize();

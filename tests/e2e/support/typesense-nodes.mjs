@@ -10,8 +10,7 @@
 //   missing NAME COUNT HOST...   prints the numbers up to COUNT that a node does not have, as "HOST NUMBER"
 import { existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-
-const env = (name) => process.env[`APP_ENV_TYPESENSE_${name}`];
+import { fetchTypesense } from "./store-options.ts";
 
 /**
  * For requests that are repeated: the next one opens a new connection instead of waiting at a dead node. A single request
@@ -19,13 +18,18 @@ const env = (name) => process.env[`APP_ENV_TYPESENSE_${name}`];
  */
 const repeated = { seconds: 5 };
 
-async function request(method, path, body, { host = env("HOST"), seconds = 30 } = {}) {
-  const response = await fetch(`${env("PROTOCOL")}://${host}:${env("PORT")}/collections${path}`, {
+async function request(method, path, body, { host, seconds = 30 } = {}) {
+  const own = { TYPESENSE_HOST: host, TYPESENSE_API_KEY: readFileSync("/secret/APP_ENV_TYPESENSE_API_KEY", "utf8") };
+  const options = {
     method,
-    headers: { "X-TYPESENSE-API-KEY": readFileSync("/secret/APP_ENV_TYPESENSE_API_KEY", "utf8") },
     body: body === undefined ? undefined : JSON.stringify(body),
     signal: AbortSignal.timeout(seconds * 1000),
-  });
+  };
+  const response = await fetchTypesense(
+    `/collections${path}`,
+    options,
+    (name) => own[name] ?? process.env[`APP_ENV_${name}`],
+  );
   const text = await response.text();
   if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${text}`);
   return text;

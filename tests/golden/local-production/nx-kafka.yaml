@@ -1,7 +1,7 @@
 ConfigMap nx-broker/nx-kafka (not in production):
   apiVersion: v1
   data:
-    check.sh: components/kafka/statefulset/check.sh 7eb9070ccaa6
+    check.sh: components/kafka/statefulset/check.sh eb54e7651f03
     cluster-id: AAAAAAAAQACAAAAAAAAAAA
     init.sh: components/kafka/statefulset/init.sh 4ddf53304e98
     log4j2.yaml: components/kafka/statefulset/log4j2.yaml 2e43c874fa2f
@@ -51,8 +51,9 @@ ConfigMap nx-broker/nx-kafka (not in production):
       # Topics are declared, or created explicitly
       auto.create.topics.enable=false
     stop.sh: components/kafka/statefulset/stop.sh 9bdeda93e174
-    topics.sh: components/kafka/statefulset/topics.sh abd69bf125db
-    users.sh: components/kafka/statefulset/users.sh 3e78651e0b14
+    tool.sh: components/kafka/statefulset/tool.sh a8cae097c8e7
+    topics.sh: components/kafka/statefulset/topics.sh 32f26584bb20
+    users.sh: components/kafka/statefulset/users.sh 3f6b97755c71
   kind: ConfigMap
   metadata:
     labels:
@@ -78,7 +79,7 @@ Job nx-broker/nx-kafka-scram-init (not in production):
     template:
       metadata:
         annotations:
-          checksum/script: 3e78651e0b14b9dc3aba2ba7c7fb85237c5f97ee79af2cdd0557c44d0977707f
+          checksum/script: 3f6b97755c71ffd48d4169d79ee774a58cb9e0959e366b3555f748d5f31f0f20
           checksum/user-nx.debezium: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
           checksum/user-nx.local-production: 6d3a1ebe30fcba0edc447aedb613ff13150378ff732f82dd2ad63a3a6103adcb
         labels:

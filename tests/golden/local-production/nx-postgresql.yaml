@@ -54,8 +54,8 @@ Job nx-persistent/nx-postgresql-init:
       node.kubernetes.io/pool: default
 Job nx-persistent/nx-postgresql-store-check:
   spec.template.metadata.annotations.checksum/files:
-    production: 9e240d5053793710b18bc599389028c300db33ab847a1ec5242019f17e8e2998
-    other: a00307fab57fc018c306d2ac662c7037611e7d155731889a3fa2c96f2736f0c8
+    production: be9bad20dd3bd4c5bd6aecd56eece0b2e92cffb038d2582198432f5f64e754fa
+    other: 32668a653c2d1b86044602978c7c9b13cc06f76d9ef00f6d08fbc74590b0052f
   spec.template.metadata.annotations.checksum/login:
     other: 8563d1c7cd3385328b2983d142374de544215d76e56dfd205f3a3ab5a099b5e1
   spec.template.spec.containers[store-check].env[BUCKET].value:

@@ -1,13 +1,27 @@
+ConfigMap nx-persistent/nx-postgresql-logins (not in production):
+  apiVersion: v1
+  data:
+    logins.sql: components/postgresql/reconcile/logins.sql 51097836dbe7
+    sql-job.sh: components/store/sql-job.sh e57df7f29995
+    unlogged.sql: components/store/unlogged.sql 1588ac12f497
+  kind: ConfigMap
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-logins
+    namespace: nx-persistent
 ConfigMap nx-persistent/nx-postgresql-reconcile (not in production):
   apiVersion: v1
   data:
     clients.sql: components/postgresql/reconcile/clients.sql 11f79ecc8ff2
     extensions.sql: components/postgresql/reconcile/extensions.sql 21ebd063496c
-    logins.sh: components/postgresql/reconcile/logins.sh d79d8c564be2
-    logins.sql: components/postgresql/reconcile/logins.sql 6c1d0a945661
+    logins.sql: components/postgresql/reconcile/logins.sql 51097836dbe7
     reconcile.sql: components/postgresql/reconcile/reconcile.sql 0b098b31ba26
     rights.sql: components/postgresql/reconcile/rights.sql 06e628cce8d3
+    sql-job.sh: components/store/sql-job.sh e57df7f29995
     timeouts.sql: components/postgresql/reconcile/timeouts.sql 01e5283977e0
+    unlogged.sql: components/store/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
     labels:
@@ -32,7 +46,7 @@ Job nx-persistent/nx-postgresql-logins (not in production):
       metadata:
         annotations:
           checksum/client-reports: 9b95e697494834fcb3c35c1c5a0f912a8bdd2b0971aeb5c7d62b94c0f5ceaffa
-          checksum/files: 41f39fd0d2153e5b49527dd4023272789843d9e3d427ecd2aaa71819cd11024e
+          checksum/files: c4ef0992fc2dba1912363e87ca73c33ec6b159c596751b20cb71d03d926426eb
           checksum/primary-server: nx-postgresql
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -43,7 +57,8 @@ Job nx-persistent/nx-postgresql-logins (not in production):
         containers:
           - command:
               - sh
-              - /scripts/logins.sh
+              - /scripts/sql-job.sh
+              - --file=logins.sql
             env:
               - name: PGHOST
                 value: nx-postgresql-primary.nx-persistent.svc.cluster.local
@@ -51,14 +66,8 @@ Job nx-persistent/nx-postgresql-logins (not in production):
                 value: "5432"
               - name: PGDATABASE
                 value: nx_seller_core
-              - name: PGUSER
-                value: postgres
-              - name: PGCONNECT_TIMEOUT
-                value: "30"
-              - name: VERIFIERS
-                value: /credentials/verifiers
-              - name: SUPERUSER
-                value: /superuser
+              - name: CREDENTIALS
+                value: /credentials
             image: postgres:17-alpine
             name: logins
             resources:
@@ -66,7 +75,7 @@ Job nx-persistent/nx-postgresql-logins (not in production):
                 cpu: 500m
                 memory: 128Mi
               requests:
-                cpu: 50m
+                cpu: 20m
                 memory: 32Mi
             securityContext:
               allowPrivilegeEscalation: false
@@ -79,11 +88,11 @@ Job nx-persistent/nx-postgresql-logins (not in production):
               - mountPath: /scripts
                 name: scripts
                 readOnly: true
-              - mountPath: /credentials
-                name: verifiers
-                readOnly: true
-              - mountPath: /superuser
+              - mountPath: /credentials/superuser
                 name: superuser
+                readOnly: true
+              - mountPath: /credentials/clients
+                name: clients
                 readOnly: true
         enableServiceLinks: false
         nodeSelector:
@@ -100,16 +109,16 @@ Job nx-persistent/nx-postgresql-logins (not in production):
         terminationGracePeriodSeconds: 5
         volumes:
           - configMap:
-              name: nx-postgresql-reconcile
+              name: nx-postgresql-logins
             name: scripts
-          - name: verifiers
-            secret:
-              defaultMode: 288
-              secretName: nx-postgresql-reconcile
           - name: superuser
             secret:
               defaultMode: 288
               secretName: nx-postgresql-superuser-secret
+          - name: clients
+            secret:
+              defaultMode: 288
+              secretName: nx-postgresql-reconcile
 Job nx-persistent/nx-postgresql-reconcile (not in production):
   apiVersion: batch/v1
   kind: Job
@@ -127,7 +136,7 @@ Job nx-persistent/nx-postgresql-reconcile (not in production):
       metadata:
         annotations:
           checksum/client-reports: 9b95e697494834fcb3c35c1c5a0f912a8bdd2b0971aeb5c7d62b94c0f5ceaffa
-          checksum/files: 41f39fd0d2153e5b49527dd4023272789843d9e3d427ecd2aaa71819cd11024e
+          checksum/files: aba4e8d0949d9764818cf6fc1ecfe73d64d2c5be4d6a95f250a88b7b0effdcde
           checksum/primary-server: nx-postgresql
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -137,14 +146,9 @@ Job nx-persistent/nx-postgresql-reconcile (not in production):
         automountServiceAccountToken: false
         containers:
           - command:
-              - env
-              - PGOPTIONS=-c search_path=pg_catalog,pg_temp
-              - psql
-              - --no-psqlrc
-              - --quiet
-              - --tuples-only
-              - --no-align
-              - --file=/scripts/reconcile.sql
+              - sh
+              - /scripts/sql-job.sh
+              - --file=reconcile.sql
             env:
               - name: PGHOST
                 value: nx-postgresql-primary.nx-persistent.svc.cluster.local
@@ -152,17 +156,8 @@ Job nx-persistent/nx-postgresql-reconcile (not in production):
                 value: "5432"
               - name: PGDATABASE
                 value: nx_seller_core
-              - name: PGUSER
-                value: postgres
-              - name: PGCONNECT_TIMEOUT
-                value: "30"
-              - name: VERIFIERS
-                value: /credentials/verifiers
-              - name: PGPASSWORD
-                valueFrom:
-                  secretKeyRef:
-                    key: password
-                    name: nx-postgresql-superuser-secret
+              - name: CREDENTIALS
+                value: /credentials
               - name: DECLARED
                 value: '{"clients":{"reports":{"sale":"read"}},"extensions":["vector"],"timeouts":{"lock_timeout":"5s"},"ownRoles":["cdc_user"]}'
             image: postgres:17-alpine
@@ -172,7 +167,7 @@ Job nx-persistent/nx-postgresql-reconcile (not in production):
                 cpu: 500m
                 memory: 128Mi
               requests:
-                cpu: 50m
+                cpu: 20m
                 memory: 32Mi
             securityContext:
               allowPrivilegeEscalation: false
@@ -185,8 +180,11 @@ Job nx-persistent/nx-postgresql-reconcile (not in production):
               - mountPath: /scripts
                 name: scripts
                 readOnly: true
-              - mountPath: /credentials
-                name: verifiers
+              - mountPath: /credentials/superuser
+                name: superuser
+                readOnly: true
+              - mountPath: /credentials/clients
+                name: clients
                 readOnly: true
         enableServiceLinks: false
         nodeSelector:
@@ -205,7 +203,11 @@ Job nx-persistent/nx-postgresql-reconcile (not in production):
           - configMap:
               name: nx-postgresql-reconcile
             name: scripts
-          - name: verifiers
+          - name: superuser
+            secret:
+              defaultMode: 288
+              secretName: nx-postgresql-superuser-secret
+          - name: clients
             secret:
               defaultMode: 288
               secretName: nx-postgresql-reconcile

@@ -163,8 +163,10 @@ ConfigMap nx-persistent/nx-pgbouncer (in staging only): null
 ConfigMap nx-persistent/nx-postgresql-init (not in staging):
   apiVersion: v1
   data:
-    init.sh: components/postgresql/cloudnative-pg/init.sh a2d8a82cc8ed
+    init.sql: components/postgresql/cloudnative-pg/init.sql e761022aab8c
     ownership.sql: components/postgresql/ownership.sql 8e4306bdda7d
+    sql-job.sh: components/store/sql-job.sh e57df7f29995
+    unlogged.sql: components/store/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
     labels:
@@ -174,7 +176,7 @@ ConfigMap nx-persistent/nx-postgresql-init (not in staging):
     namespace: nx-persistent
 ConfigMap nx-persistent/nx-postgresql-scripts:
   data.adopt-passwords.sh:
-    staging: components/postgresql/statefulset/adopt-passwords.sh a79898588820
+    staging: components/postgresql/statefulset/adopt-passwords.sh 5b2420bfd711
   data.alive-replica.sh:
     staging: components/postgresql/statefulset/alive-replica.sh 1529f9181d92
   data.alive.sh:
@@ -183,9 +185,10 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     staging: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
   data.check.sh:
     staging: components/postgresql/statefulset/check.sh 509677d0c31b
-    other: components/postgresql/cloudnative-pg/check.sh 8c6b3f93dfa5
+    other: components/postgresql/cloudnative-pg/check.sh a82a0a4f53bc
   data.common.sh:
     staging: components/postgresql/statefulset/common.sh c715b7c83537
+    other: components/postgresql/cloudnative-pg/common.sh b488d35f7124
   data.init-primary.sh:
     staging: components/postgresql/statefulset/init-primary.sh 6c2dd60624f4
   data.init-replica.sh:
@@ -206,12 +209,14 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     staging: components/postgresql/statefulset/start-replica.sh c0c83b8e8680
   data.stop.sh:
     staging: components/postgresql/statefulset/stop.sh 65d9bd731064
+  data.unlogged.sql:
+    staging: components/store/unlogged.sql 1588ac12f497
   data.archive-problems.sql:
     other: components/postgresql/cloudnative-pg/archive-problems.sql 43790c327523
   data.check-pooler.sh:
     other: components/postgresql/cloudnative-pg/check-pooler.sh 274cb9acd5e9
   data.started.sh:
-    other: components/postgresql/cloudnative-pg/started.sh f6eae70fd2d0
+    other: components/postgresql/cloudnative-pg/started.sh dc5c977b9858
   data.virtual-hosted.ini:
     other: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
   metadata.labels.app.kubernetes.io/name:
@@ -219,7 +224,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
 ConfigMap nx-persistent/nx-postgresql-store-check (not in staging):
   apiVersion: v1
   data:
-    check-object-store.py: components/postgresql/cloudnative-pg/check-object-store.py 715028acdb69
+    check-object-store.py: components/postgresql/cloudnative-pg/check-object-store.py 13e163f0ba75
     virtual-hosted.ini: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
   kind: ConfigMap
   metadata:
@@ -232,12 +237,12 @@ ConfigMap nx-persistent/nx-postgresql-watchdog (not in staging):
   apiVersion: v1
   data:
     absent-replicas.sql: components/postgresql/cloudnative-pg/watchdog/absent-replicas.sql e3d86afa56fc
-    absent_replicas.py: components/postgresql/cloudnative-pg/watchdog/absent_replicas.py cb54a416a6b4
-    api.py: components/postgresql/cloudnative-pg/watchdog/api.py e3a960ebbe15
-    hung_primary.py: components/postgresql/cloudnative-pg/watchdog/hung_primary.py b17768165768
-    lost_primary.py: components/postgresql/cloudnative-pg/watchdog/lost_primary.py cb0c6be1c938
-    main.py: components/postgresql/cloudnative-pg/watchdog/main.py 31f474563912
-    postgres.py: components/postgresql/cloudnative-pg/watchdog/postgres.py c8a574f813b6
+    absent_replicas.py: components/postgresql/cloudnative-pg/watchdog/absent_replicas.py d31fd046f8d5
+    api.py: components/postgresql/cloudnative-pg/watchdog/api.py 57c65d6643f8
+    hung_primary.py: components/postgresql/cloudnative-pg/watchdog/hung_primary.py 60692263d288
+    lost_primary.py: components/postgresql/cloudnative-pg/watchdog/lost_primary.py 2d6ff6bc9eb3
+    main.py: components/postgresql/cloudnative-pg/watchdog/main.py 05ddce20be47
+    postgres.py: components/postgresql/cloudnative-pg/watchdog/postgres.py 6064e3265911
   kind: ConfigMap
   metadata:
     labels:
@@ -322,7 +327,7 @@ Deployment nx-persistent/nx-postgresql-watchdog (not in staging):
     template:
       metadata:
         annotations:
-          checksum/files: c4b9090e95de430626acf57b27080ea95e66bf58022ffc6706beb44e0ff3b13a
+          checksum/files: 0a15344a2a4d2ee1c5c131457bbb09be2d1261e4761a1e877fb14d024d52094f
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: nx-postgresql-watchdog
@@ -476,8 +481,8 @@ Job nx-persistent/nx-postgresql-init (not in staging):
       metadata:
         annotations:
           checksum/app: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
-          checksum/cluster: nx-postgresql
-          checksum/files: e783b123297b8b860f0cec38d82d7b9f06e9d2f098e24f10e14b097d3dfc9ec6
+          checksum/files: 9d7fb24e16d7e2ec2b89c16affe16164c1982431b7c64ff128209f73ea6e4971
+          checksum/primary-server: nx-postgresql
           checksum/superuser: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -488,16 +493,19 @@ Job nx-persistent/nx-postgresql-init (not in staging):
         containers:
           - command:
               - sh
-              - /scripts/init.sh
+              - /scripts/sql-job.sh
+              - --file=init.sql
             env:
-              - name: CREDENTIALS
-                value: /credentials
               - name: PGHOST
                 value: nx-postgresql-primary.nx-persistent.svc.cluster.local
               - name: PGPORT
                 value: "5432"
               - name: PGDATABASE
                 value: nx_seller_core
+              - name: CREDENTIALS
+                value: /credentials
+              - name: AWAITED
+                value: app
             image: postgres:17-alpine
             name: init
             resources:
@@ -536,7 +544,7 @@ Job nx-persistent/nx-postgresql-init (not in staging):
           runAsUser: 70
           seccompProfile:
             type: RuntimeDefault
-        terminationGracePeriodSeconds: 30
+        terminationGracePeriodSeconds: 5
         volumes:
           - configMap:
               name: nx-postgresql-init
@@ -565,7 +573,7 @@ Job nx-persistent/nx-postgresql-store-check (not in staging):
     template:
       metadata:
         annotations:
-          checksum/files: 9e240d5053793710b18bc599389028c300db33ab847a1ec5242019f17e8e2998
+          checksum/files: be9bad20dd3bd4c5bd6aecd56eece0b2e92cffb038d2582198432f5f64e754fa
           checksum/owner: id-of-nx-postgresql-backups-owner
         labels:
           app.kubernetes.io/managed-by: pulumi

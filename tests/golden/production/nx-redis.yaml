@@ -17,15 +17,15 @@ ConfigMap nx-broker/nx-redis:
 ConfigMap nx-broker/nx-redis-backup (not in staging):
   apiVersion: v1
   data:
-    common.sh: components/redis/common.sh 6b5c46e658a9
+    common.sh: components/redis/common.sh 2e04643f83d3
     download.sh: components/object-store/download.sh 54cb33665a51
-    dump.sh: components/redis/backup/dump.sh bfe992f960a0
+    dump.sh: components/redis/backup/dump.sh 5cbb79948e42
     growth.lua: components/redis/backup/restore/growth.lua 066435cf4a63
     keys.lua: components/redis/backup/restore/keys.lua 7adffdd93798
     list.sh: components/object-store/list.sh 420ccd413642
     measure.lua: components/redis/backup/restore/measure.lua 9cd07603d678
     pieces.lua: components/redis/backup/restore/pieces.lua 9df2f7635ed0
-    restore.sh: components/redis/backup/restore/restore.sh 57cf0ee29f84
+    restore.sh: components/redis/backup/restore/restore.sh 298646f61d65
     room.awk: components/redis/backup/restore/room.awk 22e748942b03
     upload.sh: components/object-store/upload.sh 474fcd648b24
     write.lua: components/redis/backup/restore/write.lua 889af9ed0e63
@@ -373,8 +373,8 @@ CronJob nx-broker/nx-redis-restore (not in staging):
     timeZone: Etc/UTC
 Job nx-broker/nx-redis-cluster-init:
   spec.template.metadata.annotations.checksum/files:
-    staging: 7c073c0c56481ab39b546efcc84d0bdf43da56b3e436b200382a8a20a2d956c3
-    other: 5fa261dd27ea905900eeb58fe6209086576445304f8a0779f8ec7f4c18437879
+    staging: d558621ee558834510db6f96c09b7254896fbbb8058fbfab0be45f1f51c4c302
+    other: 4bf62786ad98cff398aa6ca88d0543e69085c39388d203df929b13dc71e59fe8
 PersistentVolumeClaim nx-broker/data-nx-redis-3 (not in staging):
   apiVersion: v1
   kind: PersistentVolumeClaim

@@ -3,8 +3,8 @@ ConfigMap nx-search/nx-typesense (not in staging):
   data:
     alive.sh: components/typesense/alive.sh e2f1314b81c3
     check.sh: components/typesense/check.sh 13c6894b1b5c
-    elect.sh: components/typesense/elect.sh 45623490a14a
-    http.sh: components/typesense/http.sh 8ce6a2bd6b9c
+    elect.sh: components/typesense/elect.sh 68eb64b079f1
+    http.sh: components/typesense/http.sh a2e9ff3557fb
     names: |
       nx-typesense-0.nx-typesense-headless.nx-search.svc.cluster.local nx-typesense-1.nx-typesense-headless.nx-search.svc.cluster.local nx-typesense-2.nx-typesense-headless.nx-search.svc.cluster.local
     peers.sh: components/typesense/peers.sh cbed870d6e25
@@ -23,10 +23,10 @@ ConfigMap nx-search/nx-typesense-backup (not in staging):
   data:
     download.sh: components/object-store/download.sh 54cb33665a51
     fetch.sh: components/typesense/backup/fetch.sh de156693ec14
+    http.sh: components/typesense/http.sh a2e9ff3557fb
     list.sh: components/object-store/list.sh 420ccd413642
-    request.sh: components/typesense/backup/request.sh 63e1794c83bb
     restore.sh: components/typesense/backup/restore.sh b14bf029c280
-    snapshot.sh: components/typesense/backup/snapshot.sh cb62b8074640
+    snapshot.sh: components/typesense/backup/snapshot.sh 8db2559a1bdb
     upload.sh: components/object-store/upload.sh 474fcd648b24
   kind: ConfigMap
   metadata:
@@ -635,7 +635,7 @@ StatefulSet nx-search/nx-typesense:
     staging: 1
     other: 3
   spec.template.metadata.annotations.checksum/scripts:
-    other: 771e3dd38b6aed70d26a97bd6445bee6fa91f5b9e48e9fc5d72cd07175183f71
+    other: 7a651b89640b5390e94df33ca62cf314df288e41be7650ce3f4aabace770124a
   spec.template.spec.containers[typesense].args[3]:
     other: --nodes=/data/nodes
   spec.template.spec.containers[typesense].args[4]:

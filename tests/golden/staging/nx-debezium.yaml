@@ -1,16 +1,17 @@
 ConfigMap nx-persistent/nx-postgresql-cdc-init:
   apiVersion: v1
   data:
-    cdc.sql: components/debezium/capture/cdc.sql a6895bdb0193
-    declaration.sql: components/debezium/capture/declaration.sql 7a440e53723c
-    freshness.sql: components/debezium/capture/freshness.sql 24f163141f1e
+    cdc.sql: components/debezium/capture/cdc.sql 84598530ec05
+    declaration.sql: components/debezium/capture/declaration.sql da888975f019
+    freshness.sql: components/debezium/capture/freshness.sql 1390af5d4c3b
     heartbeat.sql: components/debezium/capture/heartbeat.sql ddba1150e20e
-    init.sh: components/debezium/capture/init.sh ed41f7f55cdc
     lost-worker.sql: components/debezium/capture/lost-worker.sql 4a7d99aa41ee
-    partitions.sql: components/debezium/capture/partitions.sql c20c7beabd0c
-    problems.sql: components/debezium/capture/problems.sql 53ac499f18cf
+    partitions.sql: components/debezium/capture/partitions.sql 3e689991420b
+    problems.sql: components/debezium/capture/problems.sql 8e684b760c5c
+    sql-job.sh: components/store/sql-job.sh e57df7f29995
     stale-slot.sql: components/debezium/capture/stale-slot.sql 188d0c8e31c5
     topic-names.sql: components/debezium/capture/topic-names.sql e5b2b9f1acf0
+    unlogged.sql: components/store/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
     labels:
@@ -343,7 +344,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 6311c18d40577d56538e61518662e8034445a1804fc12d4ddc6044f84689c676
+          checksum/files: 81e817780c1cd9ef7c2537de3c414c532cb4c9e03874b1701ad2c85d2da3a6e4
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -354,7 +355,8 @@ Job nx-persistent/nx-postgresql-cdc-init:
         containers:
           - command:
               - sh
-              - /scripts/init.sh
+              - /scripts/sql-job.sh
+              - --file=cdc.sql
             env:
               - name: PGHOST
                 value: nx-postgresql-primary.nx-persistent.svc.cluster.local
@@ -381,7 +383,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
                 cpu: 500m
                 memory: 128Mi
               requests:
-                cpu: 50m
+                cpu: 20m
                 memory: 32Mi
             securityContext:
               allowPrivilegeEscalation: false

@@ -80,7 +80,7 @@ ConfigMap nx-persistent/nx-pgbouncer:
 ConfigMap nx-persistent/nx-postgresql-scripts:
   apiVersion: v1
   data:
-    adopt-passwords.sh: components/postgresql/statefulset/adopt-passwords.sh a79898588820
+    adopt-passwords.sh: components/postgresql/statefulset/adopt-passwords.sh 5b2420bfd711
     alive-replica.sh: components/postgresql/statefulset/alive-replica.sh 1529f9181d92
     alive.sh: components/postgresql/statefulset/alive.sh 8877485370d8
     bootstrap.sql: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
@@ -97,6 +97,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     start-primary.sh: components/postgresql/statefulset/start-primary.sh 3114799fa148
     start-replica.sh: components/postgresql/statefulset/start-replica.sh c0c83b8e8680
     stop.sh: components/postgresql/statefulset/stop.sh 65d9bd731064
+    unlogged.sql: components/store/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
     labels:

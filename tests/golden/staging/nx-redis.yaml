@@ -5,8 +5,8 @@ ConfigMap nx-broker/nx-redis:
     check.awk: components/redis/admin/check.awk 67f3f7473d94
     check.sh: components/redis/admin/check.sh 9ab7b5901be7
     cluster-init.sh: components/redis/job/cluster-init.sh 7958a2b17c0b
-    cluster.sh: components/redis/plan/cluster.sh c295d22fbdf2
-    common.sh: components/redis/common.sh 6b5c46e658a9
+    cluster.sh: components/redis/plan/cluster.sh 3e445d31db85
+    common.sh: components/redis/common.sh 2e04643f83d3
     hosts: |
       nx-redis-0.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-1.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-2.nx-redis-headless.nx-broker.svc.cluster.local
     logins.sh: components/redis/logins/logins.sh 0629a4a0cd71
@@ -51,7 +51,7 @@ Job nx-broker/nx-redis-cluster-init:
     template:
       metadata:
         annotations:
-          checksum/files: 7c073c0c56481ab39b546efcc84d0bdf43da56b3e436b200382a8a20a2d956c3
+          checksum/files: d558621ee558834510db6f96c09b7254896fbbb8058fbfab0be45f1f51c4c302
           checksum/password: cf7bbce50b2a00d9113022c623202627e3eb5133df590111e329dbbf0832f616
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -286,7 +286,7 @@ StatefulSet nx-broker/nx-redis:
     template:
       metadata:
         annotations:
-          checksum/files: 9f07b12002991428e20961a153a5ed3ace7ed7a08c105ce10de9940ce0ca5faa
+          checksum/files: 52ace0cd0b3103a879d6ab218173291d84d7eefbce88871e5f2fc27ae423efde
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: redis

@@ -41,18 +41,14 @@ describe("a client", () => {
   });
 
   test("gets a new password from a Job that waits until the superuser can log in", () => {
-    const [login, verifiers] = [primary.volume, path.join(scripts, "verifiers")];
+    const verifiers = path.join(primary.environment["CREDENTIALS"] ?? "", "clients/verifiers");
     writeFileSync(verifiers, JSON.stringify({ reports: scramVerifier("rotated") }));
-    const variables = [
-      `SUPERUSER=${login}`,
-      `VERIFIERS=${verifiers}`,
-      "PGHOST=127.0.0.1",
-      "PGUSER=postgres",
-      "PGDATABASE=nx_seller_core",
-    ];
+    const [copy, password] = [`${primary.volume}/credentials`, "superuser/password"];
+    const variables = ["PGHOST=127.0.0.1", "PGDATABASE=nx_seller_core"];
     // The Secret changes after the first refusal.
-    const job = `echo former >${login}/password; { sh ${scripts}/reconcile/logins.sh; echo "exit $?"; } 2>&1 |
-      { read -r line; echo "$line"; echo postgres-first >${login}/password; cat; }`;
+    const job = `cp -r $CREDENTIALS ${copy}; echo former >${copy}/${password}
+      { CREDENTIALS=${copy} sh ${scripts}/sql-job.sh --file=reconcile/logins.sql; echo "exit $?"; } 2>&1 |
+      { read -r line; echo "$line"; echo postgres-first >${copy}/${password}; cat; }`;
     expect(primary.run("env", ...variables, "sh", "-c", job).output).toMatch(/authentication failed.*exit 0\n$/s);
     expect(as("reports", "table sale.orders", "rotated")).toBe("1");
   });

@@ -1,8 +1,7 @@
 /** A primary on this machine, and the Jobs that bring it to what the settings declare. */
 import { afterAll, beforeAll, expect } from "@jest/globals";
-import { cpSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { psql } from "../../../components/contract/psql.ts";
 import { declaration } from "../../../components/postgresql/reconcile/reconcile.ts";
 import { scramVerifier } from "../../../components/postgresql/reconcile/verifier.ts";
 import { clientsOf } from "../../../components/settings/clients.ts";
@@ -21,18 +20,16 @@ export function reconciledPrimary(port: number) {
   const pair = new Pair(port);
   const { primary } = pair;
   primary.environment["APP_DATABASE"] = database;
+  const secret = path.join(primary.environment["CREDENTIALS"] ?? "", "clients");
+  mkdirSync(secret);
 
   /** Runs the Job with these settings. Each client's password is `NAME-VERSION`. */
   function reconcile(given: { readonly clients?: object; readonly postgresql?: object }): CommandResult {
     const settings = settingsSchema.parse({ cluster: { context: "any" }, ...given });
     const clients = clientsOf(settings.clients, "postgresql");
     const verifiers = clients.map(({ name, passwordVersion }) => [name, scramVerifier(`${name}-${passwordVersion}`)]);
-    writeFileSync(path.join(folder, "verifiers"), JSON.stringify(Object.fromEntries(verifiers)));
-    const variables = [
-      `DECLARED=${declaration({ settings: settings.postgresql, clients, ownRoles: ["cdc_user"] })}`,
-      ...[`VERIFIERS=${folder}/verifiers`, "PGHOST=/var/run/postgresql", "PGUSER=postgres", `PGDATABASE=${database}`],
-    ];
-    return primary.run("env", ...variables, ...psql, `--file=${folder}/reconcile.sql`);
+    writeFileSync(path.join(secret, "verifiers"), JSON.stringify(Object.fromEntries(verifiers)));
+    return primary.job(`${folder}/reconcile.sql`, `DECLARED=${declaration(settings)}`);
   }
 
   const apply = (given: Parameters<typeof reconcile>[0]) => expect(reconcile(given)).toEqual({ code: 0, output: "" });

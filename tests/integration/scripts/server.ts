@@ -19,6 +19,7 @@ cpSync(path.join(components, "statefulset"), scripts, { recursive: true });
 /** Of both implementations. */
 export const sharedFiles = ["ownership.sql", "primary-problems.sql"];
 for (const file of sharedFiles) cpSync(path.join(components, file), path.join(scripts, file));
+cpSync(path.join(components, "../store"), scripts, { recursive: true });
 // The server's user reads them.
 chmodSync(scripts, 0o755);
 afterAll(() => rmSync(scripts, { recursive: true }));
@@ -109,6 +110,12 @@ export class Server {
   /** Runs a script of the component and waits for its exit. */
   script(name: string, ...args: readonly string[]): CommandResult {
     return this.run("sh", path.join(scripts, name), ...args);
+  }
+
+  /** Runs a Job of `sqlJob` with this file, whose folder is a copy. */
+  job(file: string, ...variables: readonly string[]): CommandResult {
+    const address = ["PGHOST=127.0.0.1", "PGDATABASE=nx_seller_core"];
+    return this.run("env", ...address, ...variables, "sh", path.join(scripts, "sql-job.sh"), `--file=${file}`);
   }
 
   /** Starts a script that becomes the server. */

@@ -79,15 +79,10 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
   const loggedIn = (user: string, ...options: readonly string[]) =>
     connected([`PGUSER=${user}`, `PGPASSWORD=${user}-first`], "psql", "-XAtqv", "ON_ERROR_STOP=1", ...options);
   const prepareCapture = () =>
-    connected(
-      [
-        "CAPTURED_SCHEMAS=public sale",
-        "CAPTURED=public sale",
-        "PUBLICATION=nx_cdc",
-        "SLOT=nx_debezium",
-        `APP_USER=${application}`,
-      ],
-      ...["sh", path.join(capture, "init.sh")],
+    pair.primary.job(
+      path.join(capture, "cdc.sql"),
+      ...["CAPTURED_SCHEMAS=public sale", "CAPTURED=public sale", "PUBLICATION=nx_cdc", "SLOT=nx_debezium"],
+      `APP_USER=${application}`,
     );
   const well = { code: 0, output: "" };
 
@@ -111,10 +106,10 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     expect(primary.script("check.sh")).toEqual(found);
     expect(primary.run("sh", path.join(operated, "check.sh"), "1", "0", "15")).toEqual(found);
     expect(prepareCapture()).toEqual(well);
-    expect(primary.run(...databaseCheck("postgres", database))).toEqual(well);
+    expect(primary.run(...databaseCheck(database))).toEqual(well);
     // CloudNativePG creates this role.
     primary.sql("create role streaming_replica");
-    expect(connected([], "sh", path.join(operated, "init.sh"))).toMatchObject({ code: 0 });
+    expect(primary.job(path.join(operated, "init.sql"), "AWAITED=app")).toMatchObject({ code: 0 });
     expect(primary.script("check.sh")).toEqual(well);
     await restart();
     const log = readFileSync(path.join(primary.data, "log", "server.log"), "utf8");
@@ -125,7 +120,7 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     const { primary } = pair;
     primary.sql("create role streaming_replica");
     primary.sql("alter view data_layer.foreign_owned rename namespace to other");
-    const { output } = connected([], "sh", path.join(operated, "init.sh"));
+    const { output } = primary.job(path.join(operated, "init.sql"), "AWAITED=app");
     primary.sql("alter view data_layer.foreign_owned rename other to namespace");
     expect(output).toContain("cannot change name of view column");
     primary.sql("create table sale.later ()");

@@ -21,6 +21,7 @@ export class TypesenseNodes {
 
   constructor() {
     cpSync(component, path.join(this.#folder, "scripts"), { recursive: true });
+    cpSync(path.join(component, "../http.sh"), path.join(this.#folder, "scripts/http.sh"));
     mkdirSync(this.#copy);
   }
 

@@ -38,5 +38,5 @@ test("documents have the right values, and follow, on a server with unusual para
   expect(await search.documents("goods")).toEqual({ 1: { ...row, title: "Việt" } });
   await search.app.query("update sale.brands set title = 'Huế'");
   await soon(async () => expect(await search.documents("goods")).toEqual({ 1: { ...row, title: "Huế" } }));
-  expect(primary.run(...databaseCheck("postgres", "nx_seller_core"))).toEqual({ code: 0, output: "" });
+  expect(primary.run(...databaseCheck("nx_seller_core"))).toEqual({ code: 0, output: "" });
 });

@@ -6,7 +6,7 @@ import { fields, RunningSearch, soon } from "./running.ts";
 
 const search = new RunningSearch(7);
 const { primary } = search.database.pair;
-const check = () => primary.run(...databaseCheck("postgres", "nx_seller_core"));
+const check = () => primary.run(...databaseCheck("nx_seller_core"));
 const problems = () => primary.sql("select * from debezium.problems()");
 const slot = "from pg_replication_slots where slot_name = 'nx_debezium'";
 
@@ -65,6 +65,7 @@ describe("while heartbeats go on and nothing comes through the slot", () => {
     );
     const pid = primary.sql("select active_pid from pg_replication_slots where slot_name = 'absent'");
     expect(problems()).toMatch(new RegExp(`slot absent, which a session holds.*pg_terminate_backend\\(${pid}\\)`));
+    await holder.end();
     waitForSlots("");
   });
 

@@ -61,12 +61,12 @@ export class SearchDatabase {
   /** Runs the init Job of change data capture. */
   prepareCapture(): void {
     const captured = ["CAPTURED_SCHEMAS=public sale", "CAPTURED=public sale", "PUBLICATION=nx_cdc", "SLOT=nx_debezium"];
-    this.#job("debezium/capture", ...captured, `APP_USER=${application}`);
+    this.#job("debezium/capture", "cdc.sql", ...captured, `APP_USER=${application}`);
   }
 
   /** Runs the init Job of search. */
   prepare(...declarations: readonly Declaration[]): void {
-    this.#job("search/database", `READABLE=${JSON.stringify(readable(declarations))}`, "CONNECTIONS=7");
+    this.#job("search/database", "search.sql", `READABLE=${JSON.stringify(readable(declarations))}`, "CONNECTIONS=7");
   }
 
   /** A session of the application, or of another role. */
@@ -83,19 +83,10 @@ export class SearchDatabase {
     await this.pair.remove();
   }
 
-  #job(folder: string, ...environment: readonly string[]): void {
+  #job(folder: string, file: string, ...environment: readonly string[]): void {
     const copy = path.join(scripts, path.basename(folder));
     cpSync(path.resolve(import.meta.dirname, "../../../components", folder), copy, { recursive: true });
-    succeeded(
-      this.pair.primary.run(
-        "env",
-        "PGHOST=127.0.0.1",
-        `PGDATABASE=${database}`,
-        ...environment,
-        "sh",
-        path.join(copy, "init.sh"),
-      ),
-    );
+    succeeded(this.pair.primary.job(path.join(copy, file), ...environment));
   }
 }
 

@@ -11,7 +11,7 @@ import { planOf } from "../golden/plan.ts";
 const components = path.resolve(import.meta.dirname, "../../../components");
 const stores = ["debezium", "kafka", "postgresql", "redis", "search", "typesense"];
 /** What prepares and makes the stores. */
-const layer = ["data-layer.ts", "chosen-stores.ts", "clients.ts", "prepare.ts"];
+const layer = ["data-layer.ts", "chosen-stores.ts", "checks.ts", "clients.ts", "trials.ts", "prepare.ts"];
 /** What connects others with their pods. */
 const connecting = ["network", "monitoring", "placement"];
 

@@ -1,18 +1,22 @@
 /** Containers that the kernel has killed for memory. Their logs do not say so. */
 import type { PodStatus } from "../../../components/cluster/container-problems.ts";
+import { ofAllStores } from "../../../components/settings/store-names.ts";
 
 /** The settings with the resources of containers, by `POD/CONTAINER`. */
-const settings: readonly (readonly [RegExp, string])[] = [
-  [/^nx-postgresql-replica-0\/postgresql$/, "postgresql.replica"],
-  [/^nx-.*\/postgres(ql)?$/, "postgresql.primary"],
-  [/^nx-.*\/plugin-barman-cloud$/, "postgresql.backup.resources"],
-  [/^nx-.*\/pgbouncer$/, "pgbouncer.resources"],
-  [/^nx-redis-.*\/redis$/, "redis.resources"],
-  [/^nx-kafka-\d+\/kafka$/, "kafka.resources"],
-  [/^nx-controller-\d+\/kafka$/, "kafka.strimzi.controllers.resources"],
-  [/^nx-typesense-\d+\/typesense$/, "typesense.resources"],
-  [/^nx-debezium-.*\/debezium$/, "debezium.resources"],
-];
+const settings = ofAllStores<readonly [RegExp, string]>({
+  postgresql: [
+    [/^nx-postgresql-replica-0\/postgresql$/, "postgresql.replica"],
+    [/^nx-.*\/postgres(ql)?$/, "postgresql.primary"],
+    [/^nx-.*\/plugin-barman-cloud$/, "postgresql.backup.resources"],
+    [/^nx-.*\/pgbouncer$/, "pgbouncer.resources"],
+  ],
+  redis: [[/^nx-redis-.*\/redis$/, "redis.resources"]],
+  kafka: [
+    [/^nx-kafka-\d+\/kafka$/, "kafka.resources"],
+    [/^nx-controller-\d+\/kafka$/, "kafka.strimzi.controllers.resources"],
+  ],
+  typesense: [[/^nx-typesense-\d+\/typesense$/, "typesense.resources"]],
+}).concat([[/^nx-debezium-.*\/debezium$/, "debezium.resources"]]);
 
 /** A line for each container whose last run ended so, also if it runs again. */
 export function killedForMemory({ metadata, status }: PodStatus): string[] {

@@ -75,10 +75,7 @@ async function nodesOf(kubectl: Kubectl): Promise<number> {
 
 /** @throws Error if there are collections, or if that is not known */
 async function refuseCollections(kubectl: Kubectl): Promise<void> {
-  const script = readFileSync(
-    path.join(import.meta.dirname, "../../../components/typesense/backup/request.sh"),
-    "utf8",
-  );
+  const script = readFileSync(path.join(import.meta.dirname, "../../../components/typesense/http.sh"), "utf8");
   // kubectl prefers a ready pod of the Service.
   const exec = [
     "exec",
@@ -92,7 +89,7 @@ async function refuseCollections(kubectl: Kubectl): Promise<void> {
     "-s",
   ];
   const { code, stdout, stderr } = await run(
-    kubectlIn(kubectl, namespace, [...exec, "--", "GET", "/collections"], script),
+    kubectlIn(kubectl, namespace, [...exec, "--", "127.0.0.1", "/collections"], script),
   );
   const repeat = "To replace all that Typesense has by the backup, repeat the command with --into-existing.";
   if (code !== 0) {

@@ -16,7 +16,7 @@ SQL = pathlib.Path(__file__).with_name("absent-replicas.sql").read_text()
 is_working = False
 
 
-def advance(primary):
+def advance(primary: psycopg2.extensions.connection) -> bool:
     """Returns whether a replica is away. Logs changes of slots also after an error, which does not undo them."""
     try:
         return postgres.ask(primary, SQL)
@@ -25,7 +25,7 @@ def advance(primary):
             print(primary.notices.pop(0).removeprefix("NOTICE:").strip())
 
 
-def run(interval):
+def run(interval: float) -> None:
     global is_working
     problem = None
     while True:

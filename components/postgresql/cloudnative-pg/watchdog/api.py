@@ -5,6 +5,10 @@ import json
 import os
 import pathlib
 import ssl
+from typing import Any
+
+# As the API server sends it.
+Object = dict[str, Any]
 
 ACCOUNT = pathlib.Path(os.environ["ACCOUNT"])
 NAMESPACE = os.environ["NAMESPACE"]
@@ -12,10 +16,10 @@ CLUSTERS = f"/apis/postgresql.cnpg.io/v1/namespaces/{NAMESPACE}/clusters"
 LEASES = f"/apis/coordination.k8s.io/v1/namespaces/{NAMESPACE}/leases"
 PODS = f"/api/v1/namespaces/{NAMESPACE}/pods"
 
-_server = None
+_server: http.client.HTTPSConnection | None = None
 
 
-def call(method, path, body=None):
+def call(method: str, path: str, body: Object | None = None) -> Object | None:
     """The API server's answer; None if the object is missing or fails a precondition. Keeps the connection until a call fails."""
     global _server
     # Kubernetes renews both files of the account.
@@ -27,7 +31,7 @@ def call(method, path, body=None):
     )
     _server = None
     headers = {"Authorization": "Bearer " + (ACCOUNT / "token").read_text(), "Content-Type": "application/json"}
-    server.request(method, path, body and json.dumps(body), headers)
+    server.request(method, path, json.dumps(body) if body else None, headers)
     answer = server.getresponse()
     text = answer.read()
     if answer.status not in (200, 404, 409):
@@ -36,19 +40,19 @@ def call(method, path, body=None):
     return json.loads(text) if answer.status == 200 else None
 
 
-def live_pod(name):
+def live_pod(name: str) -> Object | None:
     """The pod; None if it is gone or being deleted."""
     pod = call("GET", f"{PODS}/{name}")
     return pod if pod and "deletionTimestamp" not in pod["metadata"] else None
 
 
-def readiness(pod):
+def readiness(pod: Object) -> Object:
     """The pod's Ready condition."""
-    conditions = {condition["type"]: condition for condition in pod["status"].get("conditions", [])}
+    conditions: dict[str, Object] = {condition["type"]: condition for condition in pod["status"].get("conditions", [])}
     return conditions.get("Ready", {"status": "Unknown"})
 
 
-def delete_primary(pod):
+def delete_primary(pod: Object) -> None:
     """Deletes the pod unless it has changed since it was read, so that two watchdogs never delete its successor."""
     name, uid, version = (pod["metadata"][key] for key in ("name", "uid", "resourceVersion"))
     # Never 0 seconds: the pod must stay until its kubelet confirms that it has stopped, or a second server could get its volume.

@@ -14,7 +14,7 @@ import api
 PATIENCE = float(os.environ["PATIENCE"])
 
 
-def given_up(cluster):
+def given_up(cluster: api.Object) -> str | None:
     """The primary that the operator is replacing because it failed, or None."""
     status = cluster.get("status", {})
     primary, target = status.get("currentPrimary"), status.get("targetPrimary")
@@ -22,13 +22,13 @@ def given_up(cluster):
     return primary if status.get("phase") == "Failing over" and target and target != primary else None
 
 
-def patience_for(cluster):
+def patience_for(cluster: api.Object) -> float:
     """Without synchronous replicas, a primary that answers again has commits that no other server has: it may send them first."""
     spec = cluster["spec"]
-    return PATIENCE + (0 if "synchronous" in spec["postgresql"] else spec["switchoverDelay"])
+    return PATIENCE + (0 if "synchronous" in spec["postgresql"] else float(spec["switchoverDelay"]))
 
 
-def hanging(pod):
+def hanging(pod: api.Object) -> str | None:
     """The ID of PostgreSQL's container if it stopped answering and still runs; None if it ended or started again since."""
     ready = api.readiness(pod)
     for container in pod["status"].get("containerStatuses", []):
@@ -38,14 +38,14 @@ def hanging(pod):
     return None
 
 
-def look(clusters, since):
+def look(clusters: list[api.Object], since: dict[str, float]) -> dict[str, float]:
     """Deletes one pod at most. Takes and returns when each hanging container was first seen."""
     now, seen = time.monotonic(), {}
     for cluster in clusters:
         name = given_up(cluster)
-        pod = name and api.live_pod(name)
-        container = pod and hanging(pod)
-        if not container:
+        pod = api.live_pod(name) if name else None
+        container = hanging(pod) if pod else None
+        if not pod or not container:
             continue
         patience = patience_for(cluster)
         seen[container] = since.get(container, now)

@@ -21,7 +21,7 @@ CLUSTER = os.environ["CLUSTER"]
 SILENCE = float(os.environ["SILENCE"])
 
 
-def is_reachable(pod):
+def is_reachable(pod: api.Object) -> bool:
     """Whether the pod's node answers. If it does, its kubelet reports the pod's state."""
     try:
         socket.create_connection((pod["status"]["podIP"], postgres.PORT), timeout=1).close()
@@ -30,7 +30,7 @@ def is_reachable(pod):
     return True
 
 
-def has_lost_primary(name):
+def has_lost_primary(name: str) -> bool | None:
     """Whether a server is a replica that receives no WAL; None if it is not ready or does not answer."""
     pod = api.live_pod(name)
     if not pod or api.readiness(pod)["status"] != "True":
@@ -45,20 +45,20 @@ def has_lost_primary(name):
         return None
 
 
-def replicas_agree(cluster):
+def replicas_agree(cluster: api.Object) -> bool:
     """Whether no replica streams, and enough of them answer for the operator to promote one."""
     status = cluster["status"]
     answers = [has_lost_primary(name) for name in status["instanceNames"] if name != status["currentPrimary"]]
     return False not in answers and answers.count(None) < cluster["spec"]["postgresql"]["synchronous"]["number"]
 
 
-def last_renewal(primary):
+def last_renewal(primary: str) -> str | None:
     """When the primary last renewed its lease, by its own clock; None if it does not hold it."""
     lease = (api.call("GET", f"{api.LEASES}/{CLUSTER}") or {}).get("spec", {})
     return lease.get("renewTime") if lease.get("holderIdentity") == primary else None
 
 
-def look(clusters, since):
+def look(clusters: list[api.Object], since: dict[str, float]) -> dict[str, float]:
     """Takes and returns when the last renewal was first seen: the clocks of two nodes are never compared."""
     cluster = next((each for each in clusters if each["metadata"]["name"] == CLUSTER), None)
     # Without synchronous replicas, a primary that is only cut off goes on acknowledging commits.

@@ -5,6 +5,7 @@ It never promotes a server. Both of its pods are active: a precondition guards e
 
 import http.client
 import http.server
+import io
 import os
 import signal
 import sys
@@ -19,7 +20,7 @@ import lost_primary
 INTERVAL = float(os.environ["INTERVAL"])
 
 
-def should_run(cluster):
+def should_run(cluster: api.Object) -> bool:
     """False if the Cluster is being deleted, or if somebody has stopped its servers or its reconciliation."""
     annotations = cluster["metadata"].get("annotations", {})
     return (
@@ -30,7 +31,7 @@ def should_run(cluster):
     )
 
 
-def look(since):
+def look(since: dict[str, float]) -> dict[str, float]:
     """Checks all primaries. Takes and returns when each sign of a failure was first seen."""
     listed = api.call("GET", api.CLUSTERS) or {"items": []}
     clusters = [cluster for cluster in listed["items"] if should_run(cluster)]
@@ -42,15 +43,16 @@ class Health(http.server.BaseHTTPRequestHandler):
 
     is_ready = False
 
-    def do_GET(self):
+    def do_GET(self) -> None:
         self.send_response(200 if Health.is_ready and absent_replicas.is_working else 503)
         self.end_headers()
 
-    def log_message(self, *_):
+    def log_message(self, format: str, *args: object) -> None:
         pass
 
 
-def main():
+def main() -> None:
+    assert isinstance(sys.stdout, io.TextIOWrapper)
     sys.stdout.reconfigure(line_buffering=True)
     # Not sys.exit: Python ignores its exception if the signal arrives while a finalizer runs.
     signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
@@ -59,7 +61,8 @@ def main():
     # In its own thread, since change events must not depend on the API server, nor a failover on a primary that hangs.
     slots = threading.Thread(target=absent_replicas.run, args=[INTERVAL], daemon=True)
     slots.start()
-    since, problem = {}, None
+    since: dict[str, float] = {}
+    problem: str | None = None
     while slots.is_alive():
         try:
             since, last, problem = look(since), problem, None

@@ -3,11 +3,12 @@
 import os
 
 import psycopg2
+from psycopg2.extensions import connection as Connection
 
 PORT = int(os.environ["PGPORT"])
 
 
-def connect(host):
+def connect(host: str) -> Connection:
     """A connection in autocommit mode that fails within seconds when the server's node is lost."""
     connection = psycopg2.connect(
         host=host,
@@ -22,13 +23,13 @@ def connect(host):
     return connection
 
 
-def ask(connection, sql):
-    """The single value that the last statement returns."""
+def ask(connection: Connection, sql: str) -> bool:
+    """Whether the last statement returns true."""
     with connection.cursor() as cursor:
         cursor.execute(sql)
-        return cursor.fetchone()[0]
+        return bool(cursor.fetchall()[0][0])
 
 
-def explain(error):
+def explain(error: Exception) -> str:
     """An error on one line."""
     return " ".join(str(error).split())

@@ -1,31 +1,25 @@
-import type * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
-import { hostAndPort, type Address } from "../../../contract/address.ts";
-import { psql } from "../../../contract/psql.ts";
+import { hostAndPort } from "../../../contract/address.ts";
+import type { PostgresqlStore } from "../../../contract/stores.ts";
 import { checksum, readFiles } from "../../../kubernetes/config-files.ts";
 import { exporter, type ExporterSettings } from "../../../kubernetes/exporter.ts";
-import { initJob } from "../../../kubernetes/init-job.ts";
 import { configMap } from "../../../kubernetes/objects.ts";
 import { configFiles, type EnvironmentValue } from "../../../kubernetes/pod.ts";
 import type { RoleSecret } from "../../../passwords/role-secret.ts";
 import { database } from "../../names.ts";
+import type { StoreContext } from "../../../store/context.ts";
+import { sqlJob } from "../../../store/sql-job.ts";
 import { metricsInit, pgbouncerExporter, postgresqlExporter } from "./endpoints.ts";
 
 const job = "nx-postgresql-metrics-init";
 const queriesName = "nx-postgresql-metrics";
-const scripts = "/scripts";
 
-export interface PostgresqlExportersArgs {
-  readonly settings: ExporterSettings;
-  readonly images: { readonly postgresql: string; readonly pgbouncer: string; readonly client: string };
-  readonly primary: Address;
-  readonly pooled: Address;
-  readonly superuser: RoleSecret;
+export interface PostgresqlExportersArgs extends StoreContext {
+  readonly exporters: ExporterSettings;
+  readonly postgresql: PostgresqlStore;
   /** The exporters' login, which the pooler knows too. */
   readonly login: RoleSecret;
-  /** Created when the primary accepts connections. */
-  readonly primaryReady: pulumi.Resource;
   /** Created when the pooler answers: its exporter ends if it does not. */
   readonly pooler: pulumi.Resource;
 }
@@ -39,10 +33,24 @@ const login = (secret: RoleSecret, user: string, password: string): Readonly<Rec
 export class PostgresqlExporters extends pulumi.ComponentResource {
   constructor(name: string, args: PostgresqlExportersArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:PostgresqlExporters", name, {}, opts);
-    const { settings, images, primary, pooled } = args;
+    const { exporters: settings, image } = args;
+    const { primary, pooled, primaryReady } = args.postgresql;
     const own = { parent: this };
-    const ready = this.#role(args);
     const checksums = { login: args.login.checksum };
+    const files = readFiles(import.meta.dirname, ["role.sql"]);
+    // A Job and no part of the primary's start, which would restart it when monitoring is switched on.
+    const ready = sqlJob(
+      job,
+      args,
+      {
+        endpoint: metricsInit,
+        container: "metrics-init",
+        files,
+        secrets: { metrics: args.login.secretName },
+        checksums,
+      },
+      { ...own, dependsOn: [primaryReady, args.login] },
+    );
     const queries = readFiles(path.join(import.meta.dirname, "../.."), ["metrics.yaml"]);
     const config = configMap(queriesName, postgresqlExporter, queries, own);
     exporter(
@@ -50,7 +58,7 @@ export class PostgresqlExporters extends pulumi.ComponentResource {
       {
         endpoint: postgresqlExporter,
         settings,
-        image: images.postgresql,
+        image: image("postgresqlExporter"),
         checksums: { ...checksums, files: checksum(queries) },
         volumes: { "/queries": configFiles(queriesName) },
         args: [
@@ -70,7 +78,7 @@ export class PostgresqlExporters extends pulumi.ComponentResource {
       {
         endpoint: pgbouncerExporter,
         settings,
-        image: images.pgbouncer,
+        image: image("pgbouncerExporter"),
         checksums,
         env: {
           ...login(args.login, "LOGIN", "PASSWORD"),
@@ -81,45 +89,5 @@ export class PostgresqlExporters extends pulumi.ComponentResource {
       { ...own, dependsOn: args.pooler },
     );
     this.registerOutputs();
-  }
-
-  /** A Job and no part of the primary's start, which would restart it when monitoring is switched on. */
-  #role({
-    settings,
-    images,
-    primary,
-    superuser,
-    login: exporters,
-    primaryReady,
-  }: PostgresqlExportersArgs): k8s.batch.v1.Job {
-    const own = { parent: this };
-    const { namespace } = metricsInit;
-    const files = readFiles(import.meta.dirname, ["role.sql"]);
-    const config = configMap(job, { namespace }, files, own);
-    const pod = {
-      labels: metricsInit.pods,
-      checksums: { files: checksum(files), login: exporters.checksum },
-      pool: settings.pool,
-      uid: 70,
-      gracePeriod: 5,
-      volumes: { scripts: configFiles(job) },
-      initContainers: [],
-      container: {
-        name: "metrics-init",
-        image: images.client,
-        command: [...psql, "--set=ON_ERROR_STOP=1", `--file=${scripts}/role.sql`],
-        env: {
-          PGHOST: primary.host,
-          PGPORT: String(primary.port),
-          PGDATABASE: "postgres",
-          PGCONNECT_TIMEOUT: "5",
-          ...login(superuser, "PGUSER", "PGPASSWORD"),
-          ...login(exporters, "METRICS_USER", "METRICS_PASSWORD"),
-        },
-        mounts: { scripts },
-        resources: settings.resources,
-      },
-    };
-    return initJob(job, { namespace, pod }, { ...own, dependsOn: [config, primaryReady, exporters] });
   }
 }

@@ -15,7 +15,7 @@ set -eu
 own=7000
 
 mine() {
-  (unset REDISCLI_AUTH && exec redis-cli -p "$own" "$@" </dev/null)
+  redis-cli -p "$own" "$@" </dev/null
 }
 
 # The loading server holds several copies of a batch.
@@ -87,7 +87,7 @@ count_keys() {
 # Two restores would mix the pieces of a large key. The lock is a subscription, because that ends with a Job that is killed.
 lock() {
   : >"$BACKUP/lock"
-  redis-cli -h "${ranges%% *}" -p "$PORT" subscribe nx-restore </dev/null >"$BACKUP/lock" 2>&1 &
+  exec_client '' "$mounted_password" -h "${ranges%% *}" subscribe nx-restore </dev/null >"$BACKUP/lock" 2>&1 &
   subscriber=$!
   until [ -s "$BACKUP/lock" ]; do sleep 0.1; done
   case $(node "${ranges%% *}" pubsub numsub nx-restore | tail -n 1) in
@@ -149,7 +149,7 @@ batch() {
 # Prints the batch's lines for room.awk.
 measure_batch() {
   # redis-cli succeeds even if its commands fail, so the answers are counted.
-  answers=$(batch | timeout 300 redis-cli -h "$ip" -p "$PORT" 2>&1) || :
+  answers=$(batch | ask_within 300 -h "$ip" 2>&1) || :
   [ "$(echo "$answers" | grep -c '^keys ')" = "$(batch | grep -c '^evalsha')" ] ||
     give_up "the master at $ip does not say how large its keys are: $(echo "$answers" | grep -v '^keys ' | head -n 1)"
   printf 'master %s\n%s\n' "$ip" "$answers"
@@ -157,7 +157,7 @@ measure_batch() {
 
 # Sets `info`, the answer of the master at `ip` to INFO.
 read_info() {
-  info=$(timeout 60 redis-cli -h "$ip" -p "$PORT" info memory persistence stats replication </dev/null 2>&1 | tr -d '\r')
+  info=$(ask_within 60 -h "$ip" info memory persistence stats replication </dev/null 2>&1 | tr -d '\r')
   case $info in *evicted_keys:*) ;; *) give_up "the master at $ip does not answer: $info" ;; esac
 }
 
@@ -202,7 +202,7 @@ write_batch() {
   outcome="The restore is incomplete. When npm run status shows Redis as ready, repeat the command with --into-existing"
   # WAIT keeps the replicas' output buffers at one batch.
   answer=$({ batch && echo "WAIT $(echo "$info" | grep -c state=online) 20000"; } |
-    redis-cli -h "$ip" -p "$PORT" --pipe --pipe-timeout 60 2>&1 >/dev/null) || case $answer in
+    ask_within '' -h "$ip" --pipe --pipe-timeout 60 2>&1 >/dev/null) || case $answer in
     *OOM*) filled_up "refuses writes" ;;
     *) give_up "keys could not be written to $ip: $(echo "$answer" | head -n 1)" ;;
   esac
@@ -217,8 +217,6 @@ filled_up() {
     "or raise redis.maxmemory. Then repeat the command with --into-existing"
 }
 
-REDISCLI_AUTH=$(content "$mounted_password")
-export REDISCLI_AUTH
 server='' subscriber=''
 trap 'kill $server $subscriber 2>/dev/null || :; wait' EXIT
 

@@ -9,9 +9,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Cluster } from "ioredis";
 import { Kafka, logLevel, Partitioners } from "kafkajs";
 import pg from "pg";
+import { fetchTypesense, kafkaOptions, kcatArguments, postgresqlOptions, redisArguments } from "../store-options.ts";
 
 const [command] = process.argv.slice(2);
-const env = (name) => process.env[`APP_ENV_${name}`];
 const print = (line) => process.stdout.write(`${JSON.stringify(line)}\n`);
 const linesOf = (text) => text.split("\n").filter((line) => line !== "");
 
@@ -19,11 +19,7 @@ const linesOf = (text) => text.split("\n").filter((line) => line !== "");
 const timeout = command === "write" ? 3000 : 30_000;
 
 const pool = new pg.Pool({
-  host: env("POSTGRES_HOST"),
-  port: Number(env("POSTGRES_PORT")),
-  database: env("POSTGRES_DATABASE"),
-  user: env("POSTGRES_USERNAME"),
-  password: env("POSTGRES_PASSWORD"),
+  ...postgresqlOptions(),
   connectionTimeoutMillis: timeout,
   stream() {
     const socket = new Socket();
@@ -31,27 +27,21 @@ const pool = new pg.Pool({
   },
 }).on("error", ({ message }) => console.error(message));
 
-const redis = new Cluster(env("CACHE_REDIS_CLUSTER_NODES").split(","), {
-  redisOptions: {
-    password: env("CACHE_REDIS_PASSWORD"),
-    connectTimeout: timeout,
-    socketTimeout: timeout,
-    commandTimeout: timeout,
-  },
-}).on("error", ({ message }) => console.error(message));
+const redis = new Cluster(
+  ...redisArguments({
+    redisOptions: {
+      connectTimeout: timeout,
+      socketTimeout: timeout,
+      commandTimeout: timeout,
+    },
+  }),
+).on("error", ({ message }) => console.error(message));
 /** One in each shard. */
 const sets = ["{a}:written", "{b}:written", "{c}:written"];
 
 const topic = "nx.written";
-const sasl = {
-  mechanism: env("KAFKA_SASL_MECHANISM"),
-  username: env("KAFKA_SASL_USERNAME"),
-  password: env("KAFKA_SASL_PASSWORD"),
-};
 const producer = new Kafka({
-  brokers: env("KAFKA_BROKERS").split(","),
-  // KafkaJS adds to the object.
-  sasl: { ...sasl },
+  ...kafkaOptions(),
   logLevel: logLevel.NOTHING,
   retry: { maxRetryTime: 1000 },
   // docs/clients.md explains this.
@@ -65,17 +55,15 @@ const producer = new Kafka({
 
 /** Arguments of kcat. It reads without a consumer group, whose rebalancing would add to a pause. */
 const consuming = (name) => [
-  ...["-C", "-q", "-u", "-b", env("KAFKA_BROKERS"), "-t", name, "-o", "beginning", "-m", "30"],
-  ...Object.entries(sasl).map(([key, value]) => `-Xsasl.${key}=${value}`),
-  ...["-Xsecurity.protocol=SASL_PLAINTEXT", "-Xtopic.metadata.refresh.interval.ms=3000"],
+  ...["-C", "-q", "-u", "-t", name, "-o", "beginning", "-m", "30"],
+  ...kcatArguments(),
+  ...["-Xtopic.metadata.refresh.interval.ms=3000"],
   ...["-Xsocket.timeout.ms=5000", "-Xsocket.connection.setup.timeout.ms=5000"],
 ];
 
 async function typesense(path, body) {
-  const url = `${env("TYPESENSE_PROTOCOL")}://${env("TYPESENSE_HOST")}:${env("TYPESENSE_PORT")}/collections${path}`;
-  const response = await fetch(url, {
+  const response = await fetchTypesense(`/collections${path}`, {
     ...(body && { method: "POST", body: JSON.stringify(body) }),
-    headers: { "X-TYPESENSE-API-KEY": env("TYPESENSE_API_KEY") },
     signal: AbortSignal.timeout(timeout),
   });
   const text = await response.text();

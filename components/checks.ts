@@ -1,0 +1,68 @@
+import * as pulumi from "@pulumi/pulumi";
+import { openClusterApi, type ClusterApi } from "./cluster/api.ts";
+import { log, Refusal } from "./contract/messages.ts";
+import { skipWaitForKafka } from "./kafka/strimzi/lost-pods.ts";
+import { OwnershipMark } from "./ownership/mark.ts";
+import { Ownership } from "./ownership/ownership.ts";
+import { inheritsProvider, namesProvider } from "./ownership/provider.ts";
+import { placementRules } from "./placement/rules.ts";
+import { PlanCheck } from "./preflight/plan-check.ts";
+import type { DataLayerArgs } from "./prepare.ts";
+import { courseOfUpdate } from "./update/course.ts";
+
+/** The engines that have a layer. With Pulumi's Automation API, one process runs several programs. */
+const engines = new WeakSet<object>();
+
+function refuseSecondLayer(): void {
+  const engine = pulumi.runtime.getMonitor() ?? {};
+  if (engines.has(engine)) {
+    throw new Refusal(
+      "A stack can have one DataLayer, whose resources have fixed names: give each cluster a stack of its own.",
+    );
+  }
+  engines.add(engine);
+}
+
+/** Holds a layer's resources back until they fit the cluster, and the cluster belongs to the state. */
+export class LayerChecks {
+  readonly api: ClusterApi;
+  /** For the layer itself. */
+  readonly options: pulumi.ComponentResourceOptions;
+  readonly #args: DataLayerArgs;
+  readonly #ownership: Ownership;
+  readonly #plan: PlanCheck;
+
+  constructor(args: DataLayerArgs, opts: pulumi.ComponentResourceOptions | undefined) {
+    refuseSecondLayer();
+    const { found, settings, context } = args;
+    this.#args = args;
+    this.api = args.cluster ?? openClusterApi({ context: new Promise((known) => pulumi.output(context).apply(known)) });
+    this.#ownership = new Ownership({ found, takeOver: settings.cluster.takeOver, api: this.api });
+    this.#plan = new PlanCheck();
+    const transformations = [this.#plan.note, ...this.#ownership.rules];
+    this.options = pulumi.mergeOptions(opts, { dependsOn: this.#plan.passed, transformations });
+    if (namesProvider(opts) || inheritsProvider(opts)) {
+      void log.warn(
+        "DataLayer ignores the Kubernetes provider of its options or its parent. " +
+          `It uses its own, for context "${settings.cluster.context}".`,
+      );
+    }
+  }
+
+  /** Registers the provider. Returns the options of the layer's parts, and `run`, to call when all of them are made. */
+  connect(parent: pulumi.Resource) {
+    const { settings, cluster, observed = {}, placement, lostKafkaPods } = this.#args;
+    const { provider, state } = this.#ownership.connect(parent, this.#args);
+    const course = courseOfUpdate(settings, this.api, observed);
+    const transformations = [placementRules(placement), skipWaitForKafka(lostKafkaPods), ...course];
+    const own = { parent, providers: [provider], transformations };
+    const after = (...dependsOn: pulumi.Resource[]) => ({ ...own, dependsOn });
+    const run = (namespaces: pulumi.Resource) => {
+      const { beforeMark, lastSteps } = this.#ownership;
+      new OwnershipMark("data-layer-mark", { state, lastSteps }, after(namespaces, ...beforeMark));
+      this.#plan.run(cluster, settings);
+    };
+    // If preflight fails, the ownership check never settles: chain both, so that dependents reject.
+    return { afterChecks: { ...own, dependsOn: this.#plan.passed.then(() => this.#ownership.checked) }, after, run };
+  }
+}

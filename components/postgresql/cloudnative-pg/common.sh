@@ -1,0 +1,20 @@
+# How the scripts in a server's container reach PostgreSQL; sourced, never executed.
+# shellcheck shell=sh
+
+# The application can leave objects in its database that are called like PostgreSQL's own: only these must be found.
+export PGOPTIONS='-c search_path=pg_catalog,pg_temp' PGUSER=postgres PGDATABASE=postgres
+
+# sql OPTION...: on this server, as superuser.
+sql() {
+  psql --no-psqlrc --quiet --tuples-only --no-align --set=ON_ERROR_STOP=1 "$@"
+}
+
+ask() {
+  sql --command="$1"
+}
+
+# ask_other HOST QUERY: on another server, over the connection that replication uses.
+ask_other() {
+  certificate=/controller/certificates/streaming_replica
+  sql --command="$2" "host=$1 user=streaming_replica connect_timeout=3 sslcert=$certificate.crt sslkey=$certificate.key"
+}

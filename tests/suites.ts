@@ -26,7 +26,12 @@ const ofClients = [
   "components/redis/logins",
   "components/typesense/keys",
 ];
-const ofParameters = ["components/kubernetes/trial.ts", "docs/parameters-and-clients.md"];
+const ofParameters = [
+  "components/kubernetes/trial.ts",
+  "components/trials.ts",
+  ...["parameters.ts", "trial.sh", "trial.sql", "trial.ts"].map((file) => `components/postgresql/${file}`),
+  "docs/parameters-and-clients.md",
+];
 
 export const suites: readonly Suite[] = [
   {
@@ -44,13 +49,33 @@ export const suites: readonly Suite[] = [
       "typesense",
       "destroy",
     ],
-    covers: ["components", "tools"],
+    covers: [
+      "components/checks.ts",
+      "components/chosen-stores.ts",
+      "components/contract",
+      "components/data-layer.ts",
+      "components/namespaces.ts",
+      "components/network",
+      "components/passwords",
+      "components/prepare.ts",
+      "components/program.ts",
+      "components/settings",
+      "components/shared-config.ts",
+      "components/store",
+      "tools/launcher",
+      "tools/plugins",
+    ],
   },
   {
     name: "local-postgresql",
     stack: "local",
     files: ["postgresql-failures", "postgresql-lost-server", "postgresql-pooler", "postgresql-promotion"],
-    covers: ["components/postgresql/statefulset", "docs/pooling.md"],
+    covers: [
+      ...["statefulset", "names.ts", "ownership.sql", "primary-problems.sql"].map(
+        (file) => `components/postgresql/${file}`,
+      ),
+      "docs/pooling.md",
+    ],
   },
   {
     name: "local-cdc",
@@ -75,7 +100,7 @@ export const suites: readonly Suite[] = [
     name: "local-search",
     stack: "local",
     files: ["search", "monitoring"],
-    covers: ["components/search", "components/monitoring", "docs/search.md"],
+    covers: ["components/search", "components/monitoring", "components/postgresql/metrics.yaml", "docs/search.md"],
   },
   {
     name: "local-volumes",
@@ -108,7 +133,13 @@ export const suites: readonly Suite[] = [
     stack: "local",
     startsEmpty: true,
     files: ["production/own-configuration", "quickstart", "given-namespaces", "own-cluster"],
-    covers: ["components/preflight", "tools/package", "tests/runner/context.ts", "docs/quickstart.md"],
+    covers: [
+      "components/capacity",
+      "components/preflight",
+      "tools/package",
+      "tests/runner/context.ts",
+      "docs/quickstart.md",
+    ],
   },
   {
     name: "migrate",
@@ -122,7 +153,7 @@ export const suites: readonly Suite[] = [
     stack: "local",
     startsEmpty: true,
     files: [policyTests, "package"],
-    covers: ["policies", "template", "tools/package"],
+    covers: ["components/create-args.ts", "components/index.ts", "policies", "template", "tools/package"],
   },
   {
     name: "production-install",

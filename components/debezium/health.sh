@@ -114,7 +114,7 @@ disturbance() {
       case $(get "/connectors/$CONNECTOR/config") in
         *"Connector $CONNECTOR not found"*)
           echo "the connector is not registered. Register it:" \
-            "kubectl delete job --namespace nx-search $CONNECTOR-init && pulumi up --refresh"
+            "kubectl delete job --namespace nx-search $CONNECTOR-init && pulumi up --refresh --run-program"
           ;;
         *) echo "the worker is starting, and does not know the connector's state yet" ;;
       esac

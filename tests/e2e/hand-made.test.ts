@@ -193,7 +193,7 @@ test("the way back puts the hand-made servers on the same volumes, and they serv
   const servers = (selector: string) =>
     kubectl(["get", "statefulsets,deployments", "--all-namespaces", `--selector=${selector}`, "--output=name"]);
   const taken = (await servers("app.kubernetes.io/part-of=bana-data-layer")).trim().split("\n");
-  await user.type(...commandsOf("docs/existing-layer.md", "Return to it"));
+  await user.type(...commandsOf("docs/existing-layer.md", "Undo the takeover"));
   expect((await servers("app.kubernetes.io/managed-by!=pulumi")).split("\n")).toEqual(expect.arrayContaining(taken));
   expect((await kept()).claims).toEqual(claims);
   await eventually(async () => expect(await missing(writing.acknowledged)).toEqual(none), {

@@ -16,7 +16,7 @@ export const capture = {
 
 /** Of an empty database, as when the volumes of all servers are lost. */
 const unprepared = `select 'the database is not prepared for change data capture: it is new, or its volumes were lost. Prepare it: '
-  'kubectl delete job --namespace ${captureInit.namespace} ${job} && pulumi up --refresh'
+  'kubectl delete job --namespace ${captureInit.namespace} ${job} && pulumi up --refresh --run-program'
   where to_regnamespace('debezium') is null`;
 
 /** Prints the problems on the database's side, in a pod with a superuser's psql. */

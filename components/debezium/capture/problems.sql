@@ -6,7 +6,7 @@ create or replace function debezium.problems() returns setof text
 declare
   declared debezium.declaration;
   repair constant text := 'kubectl delete job --namespace nx-persistent nx-postgresql-cdc-init'
-    ' && pulumi up --refresh';
+    ' && pulumi up --refresh --run-program';
   slot pg_replication_slots;
   kept bigint;
   oldest text;

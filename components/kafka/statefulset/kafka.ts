@@ -116,7 +116,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
         scaleDownRefusal:
           "the removed brokers hold replicas of partitions, which would be lost. Set kafka.brokers back, or higher. " +
           "To remove the last brokers, move their partitions to the others first (kafka-reassign-partitions.sh), " +
-          "scale down the StatefulSet with kubectl, and run `pulumi up --refresh`",
+          "scale down the StatefulSet with kubectl, and run `pulumi up --refresh --run-program`",
         // The headless Service must outlive the brokers: they need each other's names to shut down.
         dependsOn: [config, jaasSecret, headlessService],
       },

@@ -35,7 +35,8 @@ export async function superviseCluster(api: ClusterApi, urn: string, name: strin
   let [hasGrown, calm, lost] = [false, 0, new Map<string, string>()];
   const stuck = await waitFor<Pending & { explain?: () => Promise<Error> }>(urn, waiting, async () => {
     const cluster = await api.read<ClusterState>({ apiVersion, kind: "Cluster", metadata: { namespace, name } });
-    if (cluster === undefined) throw failed(name, "it was deleted", "Make it again: `pulumi up --refresh`");
+    if (cluster === undefined)
+      throw failed(name, "it was deleted", "Make it again: `pulumi up --refresh --run-program`");
     const pods = await pollPods(api, namespace, { "cnpg.io/cluster": name }, waiting.pollMs);
     lost = await readLostPods(
       api,

@@ -39,7 +39,7 @@ $1 == "view" && $4 !~ /handshake/ {
 
 END {
   FIX = "If this stays, run the init Job again: kubectl delete job --namespace nx-broker nx-redis-cluster-init, " \
-    "then pulumi up --refresh"
+    "then pulumi up --refresh --run-program"
   TAKE_OVER = "kubectl exec --namespace nx-broker " self " --container redis -- sh /scripts/take-over.sh"
   if (info["cluster_slots_assigned"] + 0 == 0) problem("CLUSTERDOWN: no node holds any slot: the cluster is not formed yet, or the volumes " \
     "of all masters are lost. " FIX)

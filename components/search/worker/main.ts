@@ -55,7 +55,7 @@ main(...process.argv.slice(2)).then(
     // Of a database that is new, or whose volumes were lost.
     const isUnprepared = /^(28|3F|42)/.test((error as { code?: string }).code ?? "");
     const repair =
-      ". Repair it: kubectl delete job --namespace nx-persistent nx-postgresql-search-init && pulumi up --refresh";
+      ". Repair it: kubectl delete job --namespace nx-persistent nx-postgresql-search-init && pulumi up --refresh --run-program";
     print(`${"failing".padEnd(10)} ${explain(error)}${isUnprepared ? repair : ""}`);
     tellTrace(error, print);
     exit(1);

@@ -104,6 +104,8 @@ test("the commands in messages name any context", () => {
 
 test("a stack in the user's own backend is repaired with plain pulumi", () => {
   const target = { ...chosen({ context: "mine" }), stack: "staging", hasOwnBackend: true };
-  expect(startHint(target)).toBe("PULUMI_K8S_ENABLE_PATCH_FORCE=true pulumi up --refresh --stack staging");
+  expect(startHint(target)).toBe(
+    "PULUMI_K8S_ENABLE_PATCH_FORCE=true pulumi up --refresh --run-program --stack staging",
+  );
   expect(commandsFor(target, "Run: pulumi up --refresh")).toBe("Run: pulumi up --stack staging --refresh");
 });

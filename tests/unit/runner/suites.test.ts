@@ -18,3 +18,12 @@ test("no suite has a name that selects files", () => {
 test("what the suites cover exists", () => {
   expect(suites.flatMap(({ covers }) => covers).filter((path) => !existsSync(join(checkout, path)))).toEqual([]);
 });
+
+test("each file of the program is covered by name or by its own folder", () => {
+  const covered = suites.flatMap(({ covers }) => covers.map((path) => join(checkout, path, "/")));
+  const files = readdirSync(join(checkout, "components"), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name));
+  expect(covered).not.toContain(join(checkout, "components/"));
+  expect(files.filter((file) => !covered.some((path) => `${file}/`.startsWith(path)))).toEqual([]);
+});

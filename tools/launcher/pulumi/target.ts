@@ -109,7 +109,7 @@ export function targetOption({ name, context, stack }: Target): readonly string[
 export function startHint(target: Target): string {
   if (target.hasOwnBackend !== true) return withOptions("npm start", target);
   // The provider refuses fields that somebody has changed with kubectl, unless this variable is set.
-  return `PULUMI_K8S_ENABLE_PATCH_FORCE=true ${pulumiHint(target, "up", "--refresh")}`;
+  return `PULUMI_K8S_ENABLE_PATCH_FORCE=true ${pulumiHint(target, "up", "--refresh", "--run-program")}`;
 }
 
 function withOptions(command: string, target: Target, ...args: readonly string[]): string {

@@ -40,7 +40,8 @@ export class LayerChecks {
     this.#ownership = new Ownership({ found, takeOver: settings.cluster.takeOver, api: this.api });
     this.#plan = new PlanCheck();
     const transformations = [this.#plan.note, ...this.#ownership.rules];
-    this.options = pulumi.mergeOptions(opts, { dependsOn: this.#plan.passed, transformations });
+    const dependsOn = this.#ownership.mayStartEarly ? [] : this.#plan.passed;
+    this.options = pulumi.mergeOptions(opts, { dependsOn, transformations });
     if (namesProvider(opts) || inheritsProvider(opts)) {
       void log.warn(
         "DataLayer ignores the Kubernetes provider of its options or its parent. " +
@@ -62,7 +63,7 @@ export class LayerChecks {
       new OwnershipMark("data-layer-mark", { state, lastSteps }, after(namespaces, ...beforeMark));
       this.#plan.run(cluster, settings);
     };
-    // If preflight fails, the ownership check never settles: chain both, so that dependents reject.
-    return { afterChecks: { ...own, dependsOn: this.#plan.passed.then(() => this.#ownership.checked) }, after, run };
+    const passed = Promise.all([this.#plan.passed, this.#ownership.checked]).then(() => []);
+    return { afterChecks: { ...own, dependsOn: passed }, after, run };
   }
 }

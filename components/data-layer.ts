@@ -25,7 +25,7 @@ import { storeContext } from "./store/context.ts";
 import { serverTrials } from "./trials.ts";
 import { Typesense } from "./typesense/typesense.ts";
 
-/** BANA's data layer in one cluster. Nothing of it is registered before it fits the cluster and the declared nodes. */
+/** BANA's data layer in one cluster. None of its objects is registered before it fits the cluster and the declared nodes. */
 export class DataLayer extends pulumi.ComponentResource {
   readonly postgresql: PostgresqlStore;
   readonly kafka: KafkaStore;

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { statusOf, type ClusterApi, type LiveObject, type ObjectReference } from "../cluster/api.ts";
 import { isOfDataLayer } from "../contract/names.ts";
 import { readFormer, type Former } from "./adoption.ts";
-import { readHandMade, type Expected } from "./hand-made/read.ts";
+import type { Expected } from "./hand-made/read.ts";
 import { savedFacts } from "./hand-made/saved.ts";
 import { idOf, mark, type Marks, type Owner } from "./state-refusals.ts";
 
@@ -62,5 +62,6 @@ export async function findDataLayer(
 async function readAll(api: ClusterApi, { owner }: Pick<Marks, "owner">, expected: Expected): Promise<Former> {
   // A layer with an owner has nothing left that was made by hand.
   if (owner !== undefined) return readFormer(api);
+  const { readHandMade } = await import("./hand-made/read.ts");
   return readFormer(api, (await savedFacts(api)) ?? (await readHandMade(api, expected)));
 }

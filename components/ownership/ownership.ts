@@ -4,7 +4,6 @@ import { openClusterApi, type ClusterApi, type ObjectReference } from "../cluste
 import { Gate } from "../workarounds/gate.ts";
 import { applyAlways } from "../workarounds/sdk.ts";
 import { keepValues } from "./adoption.ts";
-import { refusalOfDifferences } from "./hand-made/comparison/comparison.ts";
 import { refusalOfSelectors } from "./hand-made/labels.ts";
 import { isPreparation } from "./takeover-plan.ts";
 import { clusterId, type LiveLayer } from "./live-layer.ts";
@@ -15,6 +14,8 @@ import { refusalOfSizes } from "./sizes.ts";
 import { beginTakeover, endTakeover, serversOf } from "./takeover.ts";
 import { refusalOfPasswords } from "./unusable-passwords.ts";
 import { refusalOfFormerState, refusalOfNewState, refusalOfState } from "./state-refusals.ts";
+
+const comparison = () => import("./hand-made/comparison/comparison.ts");
 
 export interface OwnershipArgs {
   /** What the cluster has before the program changes anything. */
@@ -50,6 +51,11 @@ export class Ownership {
    */
   get beforeMark(): readonly pulumi.Resource[] {
     return [...this.#random, ...(this.#mayTakeOver ? this.#objects : [])];
+  }
+
+  /** Whether the providers may start while the checks read the cluster: the preview of a running layer saves nothing. */
+  get mayStartEarly(): boolean {
+    return pulumi.runtime.isDryRun() && this.#args.found.owner !== undefined && !this.#mayTakeOver;
   }
 
   /** What applies to every resource of the layer. */
@@ -89,7 +95,8 @@ export class Ownership {
     if (this.#args.found.owner && !this.#mayTakeOver) {
       // Only the state with the mark's ID may go on, so the ID can be checked first.
       const state = this.#identify({ parent, hooks: { beforeCreate } });
-      return { state, provider: clusterProvider(route, { parent, dependsOn: this.checked, hooks: { beforeCreate } }) };
+      const held = this.mayStartEarly ? {} : { dependsOn: this.checked, hooks: { beforeCreate } };
+      return { state, provider: clusterProvider(route, { parent, ...held }) };
     }
     const provider = clusterProvider(route, { parent, hooks: { beforeCreate, beforeUpdate: [this.#beforeNewRoute] } });
     const state = this.#identify({ parent, dependsOn: [provider], hooks: { beforeCreate: [this.#beforeNewId] } });
@@ -111,7 +118,7 @@ export class Ownership {
         (await refusalOfSelectors(api, serversOf(existing))) ??
         refusalOfSizes(existing) ??
         (found.former && refusalOfPasswords(found.former, this.#passwords)) ??
-        (found.former?.handMade && (await refusalOfDifferences(api, this.#planned)));
+        (found.former?.handMade && (await (await comparison()).refusalOfDifferences(api, this.#planned)));
       if (refusal === undefined && found.former && objects.length > 0) {
         await beginTakeover(api, existing, found.former.handMade);
       }

@@ -12,7 +12,8 @@ export const timezone = "Asia/Ho_Chi_Minh";
 export const specified = (settings: PostgresqlSettings) => ({
   wal_level: "logical",
   max_wal_senders: walReaders(settings),
-  max_replication_slots: walReaders(settings),
+  // The watchdog copies the slot of each absent replica.
+  max_replication_slots: Math.max(walReaders(settings), 2 * settings.instances),
   shared_buffers: settings.sharedBuffers,
   effective_cache_size: settings.effectiveCacheSize,
   work_mem: settings.workMem,

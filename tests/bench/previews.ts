@@ -43,7 +43,7 @@ export async function previews(environment: Environment): Promise<Measurement[]>
     timesAsLong(
       `preview of ${objects} objects and ${others} other resources, vs. ${objects} bare ConfigMaps`,
       measured.preview,
-      1.3,
+      1.1,
       measured.bare,
     ),
     timesAsLong("up without changes, vs. preview", measured.up, 1.3, measured.preview),

@@ -1,6 +1,6 @@
 /** Tier `linters`: checks by programs that npm does not bring. Each comes from PATH, or else is downloaded into the cache. */
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync, renameSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { cacheDirectory } from "../../tools/launcher/cache-directory.ts";
 import { cached } from "../../tools/local/artifacts/cache.ts";
@@ -23,12 +23,9 @@ const fromPyPi = (name: string) => async (log: PhaseLog) => {
     await runLogged(log, {
       argv: ["pip3", "install", "--no-deps", "--only-binary=:all:", `--target=${directory}`, "-r", requirements],
     });
-    // Python finds the packages beside a script.
-    for (const program of ["mypy", "ruff"])
-      renameSync(join(directory, "bin", program), join(directory, `run-${program}`));
   };
   const inputs = readFileSync(requirements, "utf8");
-  return join(await cached({ cacheDir: cacheDirectory(), name: "python-linters", inputs, build }), `run-${name}`);
+  return join(await cached({ cacheDir: cacheDirectory(), name: "python-linters", inputs, build }), "bin", name);
 };
 
 const downloads = {
@@ -60,12 +57,14 @@ export function linterSteps(checkout: string): readonly Step[] {
     run: async (log) => {
       const phase = { path: log, note: () => undefined, progress: () => undefined };
       const path = isOnPath(program) ? program : await downloads[program](phase);
-      return verdict((await run(path, await args(log), { cwd: checkout, log, givesWay: true })) === 0, log);
+      // pip has put the packages beside the folder `bin`.
+      const env = path === program ? process.env : { ...process.env, PYTHONPATH: join(path, "../..") };
+      return verdict((await run(path, await args(log), { cwd: checkout, env, log, givesWay: true })) === 0, log);
     },
   });
   return [
     step("shell scripts", "shellcheck", () => ["--external-sources", "--source-path=SCRIPTDIR", ...scripts(checkout)]),
-    step("Python", "ruff", () => ["check", "--no-cache", `--config=${python}/pyproject.toml`]),
+    step("Python", "ruff", () => ["check", "--no-cache", `--config=${python}/pyproject.toml`, "components", "tools"]),
     step("types of Python", "mypy", () => [`--config-file=${python}/pyproject.toml`]),
     step("workflows", "actionlint", () => []),
     // Evaluates the alerts on metrics of broken, restarting and healthy stores.

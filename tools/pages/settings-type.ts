@@ -35,4 +35,4 @@ function typeOf(schema: z.core.$ZodType, inferred: string): string {
 
 /** The package's components/settings/input.d.ts. */
 export const settingsDeclaration = (): string =>
-  `import type { SchemaInput } from "./schema.ts";\nexport type SettingsInput = ${typeOf(settingsSchema, "SchemaInput")};\n`;
+  `import type { SchemaInput } from './schema.ts';\nexport type SettingsInput = ${typeOf(settingsSchema, "SchemaInput")};\n`;

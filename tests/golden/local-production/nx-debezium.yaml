@@ -233,8 +233,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: e3075d5f813c030bb0de042bfa681402fce93629d29366116782baa23899b025
-    other: 795d55a25091477425377a9e43dae02388002d4149433971a2f914780248934b
+    production: 29b1feb1d05a0864944ab1c758fe280fe99bc6cc22c6402941427addf3df849b
+    other: 3e566a6334f416e791e993628ca8323aaa0809e42d26d9fb48fcd6bcd843caff
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m

@@ -163,8 +163,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: 795d55a25091477425377a9e43dae02388002d4149433971a2f914780248934b
-    other: e3075d5f813c030bb0de042bfa681402fce93629d29366116782baa23899b025
+    staging: 3e566a6334f416e791e993628ca8323aaa0809e42d26d9fb48fcd6bcd843caff
+    other: 29b1feb1d05a0864944ab1c758fe280fe99bc6cc22c6402941427addf3df849b
 Job nx-persistent/nx-postgresql-cdc-init:
   spec.template.metadata.annotations.checksum/primary-server:
     staging: nx-postgresql-primary

@@ -7,7 +7,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     heartbeat.sql: components/debezium/capture/heartbeat.sql ddba1150e20e
     lost-worker.sql: components/debezium/capture/lost-worker.sql 4a7d99aa41ee
     partitions.sql: components/debezium/capture/partitions.sql 3e689991420b
-    problems.sql: components/debezium/capture/problems.sql 8e684b760c5c
+    problems.sql: components/debezium/capture/problems.sql dfac75e331da
     sql-job.sh: components/store/sql-job.sh e57df7f29995
     stale-slot.sql: components/debezium/capture/stale-slot.sql 188d0c8e31c5
     topic-names.sql: components/debezium/capture/topic-names.sql e5b2b9f1acf0
@@ -138,7 +138,7 @@ ConfigMap nx-search/nx-debezium:
         "topic.creation.default.partitions": "3",
         "topic.creation.default.compression.type": "producer"
       }
-    health.sh: components/debezium/health.sh 870ed83095d8
+    health.sh: components/debezium/health.sh 9799889a0eaf
     log4j.properties: components/debezium/log4j.properties dd072d478879
     probe.sh: components/debezium/probe.sh 32ba2c02086a
     ready.sh: components/debezium/ready.sh 32c4f20cce50
@@ -182,7 +182,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 795d55a25091477425377a9e43dae02388002d4149433971a2f914780248934b
+          checksum/files: 3e566a6334f416e791e993628ca8323aaa0809e42d26d9fb48fcd6bcd843caff
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -344,7 +344,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 81e817780c1cd9ef7c2537de3c414c532cb4c9e03874b1701ad2c85d2da3a6e4
+          checksum/files: 8e813d92770e75f4a1a4ee27c8ba757280ce7576a8235a8b3cc5c18f8417a3d1
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

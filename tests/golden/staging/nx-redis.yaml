@@ -2,7 +2,7 @@ ConfigMap nx-broker/nx-redis:
   apiVersion: v1
   data:
     alive.sh: components/redis/node/alive.sh 6118c7b323ff
-    check.awk: components/redis/admin/check.awk 67f3f7473d94
+    check.awk: components/redis/admin/check.awk 7d161e68366c
     check.sh: components/redis/admin/check.sh 9ab7b5901be7
     cluster-init.sh: components/redis/job/cluster-init.sh 7958a2b17c0b
     cluster.sh: components/redis/plan/cluster.sh 3e445d31db85

@@ -33,12 +33,12 @@ describe("the Cluster", () => {
   });
 
   test.each([
-    [8, "10"],
-    [20, "22"],
-  ])("of %d servers has %s WAL senders and slots", (instances, count) => {
+    [5, "10", "10"],
+    [20, "22", "40"],
+  ])("of %d servers has %s WAL senders and %s slots", (instances, senders, slots) => {
     expect(specWith({ instances }).postgresql.parameters).toMatchObject({
-      max_wal_senders: count,
-      max_replication_slots: count,
+      max_wal_senders: senders,
+      max_replication_slots: slots,
     });
   });
 

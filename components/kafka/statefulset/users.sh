@@ -1,5 +1,5 @@
 #!/bin/sh
-# Creates, updates and removes SCRAM users as declared: CREDENTIALS has a file for each, named as the user, that
+# Creates, updates and locks SCRAM users as declared: CREDENTIALS has a file for each, named as the user, that
 # contains the password.
 set -eu
 
@@ -26,17 +26,25 @@ escaped() {
     }'
 }
 
-# Passwords go through a file in memory: everybody on the machine can read arguments.
+# set_password USER ITERATIONS PASSWORD: through a file in memory, because everybody on the machine can read a program's arguments.
+set_password() {
+  printf 'SCRAM-SHA-512=iterations=%s,password=%s\n' "$2" "$3" >"$PRIVATE/credential.properties"
+  configs --alter --entity-name "$1" --add-config-file "$PRIVATE/credential.properties"
+}
+
 umask 077
 for file in "$CREDENTIALS"/*; do
-  printf 'SCRAM-SHA-512=iterations=8192,password=%s\n' "$(escaped "$file")" >"$PRIVATE/credential.properties"
-  configs --alter --entity-name "${file##*/}" --add-config-file "$PRIVATE/credential.properties"
+  set_password "${file##*/}" 8192 "$(escaped "$file")"
 done
 
-# A user that is no longer declared must lose access. Those that were there before the layer was taken over stay.
+# A user that is no longer declared gets a password that nobody knows, marked by this number of iterations. It is not deleted: a broker
+# that replays a deletion before its first snapshot with users can forget all of them (ScramDelta.apply in Kafka 4.1).
+locked=8191
 configs --describe >"$PRIVATE/users"
-sed -n "s/^SCRAM credential configs for user-principal '\(.*\)' are .*/\1/p" "$PRIVATE/users" | while read -r user; do
+sed -n "/SHA-512=iterations=$locked/d; s/^SCRAM credential configs for user-principal '\(.*\)' are .*/\1/p" "$PRIVATE/users" | while read -r user; do
+  # Those that were there before the layer was taken over stay.
   if [ ! -e "$CREDENTIALS/$user" ] && ! grep -qxF "$user" "$(dirname "$0")/other-users" 2>/dev/null; then
-    configs --alter --entity-name "$user" --delete-config SCRAM-SHA-512
+    unknown=$(cat /proc/sys/kernel/random/uuid)
+    set_password "$user" "$locked" "$unknown"
   fi
 done

@@ -95,6 +95,7 @@ export function describeServerParameters(restart: string, sql: (statements: stri
     const describe = ["kafka-configs.sh", "--describe", "--all", "--entity-type=brokers", "--entity-name=0"];
     expect(await launch(["connect", "kafka", "--", ...describe])).toContain("offsets.retention.minutes=20160");
     expect(await planned()).toEqual([]);
+    await eventually(() => launch(["status"]), { timeout: 240 });
   });
 
   test("removing extensions and a timeout drops nothing, and restarts nothing", async () => {

@@ -10,6 +10,8 @@ import { Brokers } from "./brokers.ts";
 import { Container } from "./container.ts";
 
 const logins = ["nx.local", "reports", "former"];
+/** First in a HashMap of Java: if it were deleted, the brokers would forget all logins at their restart. */
+const removed = "p";
 const config = { "offsets.topic.num.partitions": 1, "transaction.state.log.num.partitions": 1 };
 const minutes = 60_000;
 let brokers: Brokers;
@@ -37,8 +39,9 @@ beforeAll(async () => {
   brokers = new Brokers(await Container.of(kafka), 25510);
   const properties = (login: string) =>
     `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=${mechanism}\nsasl.jaas.config=${loginModule(login, login)}\nretries=1000\n`;
-  brokers.pod.mount("logins", Object.fromEntries(logins.map((login) => [login, properties(login)])));
-  await brokers.start(settingsWith({ kafka: { config } }).kafka, logins);
+  brokers.pod.mount("logins", Object.fromEntries([...logins, removed].map((login) => [login, properties(login)])));
+  await brokers.start(settingsWith({ kafka: { config } }).kafka, [...logins, removed]);
+  await brokers.declare(logins);
   for (const topic of ["sale.orders", "payment.cards", "reports.daily"])
     expect(await brokers.tool(`topics --create --partitions 1 --topic ${topic}`).ended).toMatchObject({ code: 0 });
 }, 15 * minutes);
@@ -87,6 +90,7 @@ test.each([
   ["reports", write("sale.orders"), "TopicAuthorizationException"],
   ["reports", "topics --create --topic other", "TopicAuthorizationException"],
   ["reports", setPassword, "ClusterAuthorizationException"],
+  [removed, "topics --list", "Authentication failed"],
   ["former", read("payment.cards", "any"), "total of 1 messages"],
   ["nx.local", setPassword, "Completed updating"],
 ])("%s: %s", async (login, line, result) => {

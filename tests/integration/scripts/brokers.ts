@@ -31,6 +31,10 @@ export class Brokers {
   /** Starts them with these logins, whose passwords are their names. */
   async start(settings: KafkaSettings, logins: readonly string[]): Promise<void> {
     await Promise.all(nodes.map((node) => this.#start(node, settings)));
+    await this.declare(logins);
+  }
+
+  async declare(logins: readonly string[]): Promise<void> {
     this.pod.mount("credentials", Object.fromEntries(logins.map((login) => [login, login])));
     expect(await this.script("users.sh")).toMatchObject({ code: 0 });
   }

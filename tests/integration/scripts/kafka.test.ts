@@ -46,7 +46,8 @@ describe("users", () => {
       [
         `case $* in *--add-config-file*) cat "$(echo "$*" | sed 's/.*--add-config-file //')" >>${at("given")} ;;`,
         `*--describe*) for user in nx.local "former one" reporting; do`,
-        `echo "SCRAM credential configs for user-principal '$user' are SCRAM-SHA-512=iterations=8192"; done ;; esac`,
+        `echo "SCRAM credential configs for user-principal '$user' are SCRAM-SHA-512=iterations=8192"; done`,
+        `echo "SCRAM credential configs for user-principal 'locked' are SCRAM-SHA-512=iterations=8191" ;; esac`,
       ].join("\n"),
     );
     expect(bring()).toEqual({ status: 0, stderr: "" });
@@ -55,13 +56,14 @@ describe("users", () => {
       `${configs} --alter --entity-name nx.local --add-config-file ${file}`,
       `${configs} --alter --entity-name reporting --add-config-file ${file}`,
       `${configs} --describe`,
-      `${configs} --alter --entity-name former one --delete-config SCRAM-SHA-512`,
+      `${configs} --alter --entity-name former one --add-config-file ${file}`,
     ]);
     // Java reads the file as Latin-1, and its escapes are those of JSON.
     const given = readFileSync(at("given"), "latin1").trim().split("\n");
     expect(given.map((line) => JSON.parse(`"${line}"`) as unknown)).toEqual([
       "SCRAM-SHA-512=iterations=8192,password=secret1",
       `SCRAM-SHA-512=iterations=8192,password=a"b\\c=d,e ż😀`,
+      expect.stringMatching(/=8191,password=[0-9a-f-]{36}$/),
     ]);
   });
 

@@ -56,14 +56,19 @@ export class LayerChecks {
     const { provider, state } = this.#ownership.connect(parent, this.#args);
     const course = courseOfUpdate(settings, this.api, observed);
     const transformations = [placementRules(placement), skipWaitForKafka(lostKafkaPods), ...course];
-    const own = { parent, providers: [provider], transformations };
-    const after = (...dependsOn: pulumi.Resource[]) => ({ ...own, dependsOn });
+    const passed = Promise.all([this.#plan.passed, this.#ownership.checked]);
+    // Each part waits itself: with given namespaces, it may depend on no object.
+    const after = (...parts: pulumi.Resource[]) => ({
+      parent,
+      providers: [provider],
+      transformations,
+      dependsOn: passed.then(() => parts),
+    });
     const run = (namespaces: pulumi.Resource) => {
       const { beforeMark, lastSteps } = this.#ownership;
       new OwnershipMark("data-layer-mark", { state, lastSteps }, after(namespaces, ...beforeMark));
       this.#plan.run(cluster, settings);
     };
-    const passed = Promise.all([this.#plan.passed, this.#ownership.checked]).then(() => []);
-    return { afterChecks: { ...own, dependsOn: passed }, after, run };
+    return { after, run };
   }
 }

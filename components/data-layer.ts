@@ -58,12 +58,12 @@ export class DataLayer extends pulumi.ComponentResource {
   constructor(name: string, args: DataLayerArgs, opts?: pulumi.ComponentResourceOptions) {
     const checks = new LayerChecks(args, opts);
     super("bana:data:DataLayer", name, {}, checks.options);
-    const { afterChecks, after, run: runChecks } = checks.connect(this);
+    const { after, run: runChecks } = checks.connect(this);
     const { settings, manifests, observed = {}, publishedClients: published = [] } = args;
     const reconciled = storesToReconcile(settings, args.reconcilers);
     const context = storeContext({ settings, api: checks.api, observed, reconciled });
 
-    const namespaces = new Namespaces("namespaces", settings, afterChecks);
+    const namespaces = new Namespaces("namespaces", settings, after());
     const network = new Network("network", { ...context, namespaces: namespacesOf(settings) }, after(namespaces));
     // No pod starts before the network policies, or without its account.
     const base = [namespaces, ...network.policies, ...podAccounts(settings.pods, after(namespaces))];

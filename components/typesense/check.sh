@@ -30,7 +30,7 @@ if [ -z "$leading" ] && [ $((2 * filled)) -gt ${#names[@]} ]; then
   problems+=("no node leads: nothing can be written. Enough nodes answer to elect one, which takes up to a minute")
 elif [ -z "$leading" ]; then
   text="no node leads: nothing can be written. $filled of ${#names[@]} nodes answer and have data, and more than half are"
-  problems+=("$text needed: bring back the others. If their volumes are lost: docs/operations.md, \"When a volume is lost\"")
+  problems+=("$text needed: bring back the others. If their volumes are lost: docs/lost-volumes.md")
 fi
 [ ${#problems[@]} -eq 0 ] || printf '%s\n' "${problems[@]}"
 [ ${#problems[@]} -eq 0 ]

@@ -72,4 +72,4 @@ configuration=$(printf ',"%s"' "${listed[@]}")
 answer=$(request "$POD_IP" append_entries "\"term\":$new_term,\"prev_log_term\":$mine_term,\"prev_log_index\":$mine_index,\
 \"committed_index\":0,\"entries\":[{\"term\":$new_term,\"type\":\"ENTRY_TYPE_CONFIGURATION\",\"peers\":[${configuration:1}]}]") || :
 case $answer in *'"success":true'*) ;; *) give_up "the node did not take its new configuration: $answer" ;; esac
-request "$POD_IP" timeout_now "\"term\":$new_term" >/dev/null
+request "$POD_IP" timeout_now "\"term\":$new_term" >/dev/null || give_up "the node did not start its election"

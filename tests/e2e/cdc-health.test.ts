@@ -74,7 +74,7 @@ const arrived = async (id: number): Promise<void> => {
 };
 const repairDatabase = async (): Promise<void> => {
   await kubectl(["delete", "job", "nx-postgresql-cdc-init", "--namespace", "nx-persistent", "--wait=true"]);
-  await pulumi("up", "--yes", "--skip-preview", "--refresh");
+  await pulumi("up", "--yes", "--skip-preview", "--refresh", "--run-program");
 };
 
 beforeAll(async () => {

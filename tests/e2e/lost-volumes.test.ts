@@ -93,7 +93,7 @@ test("two of three Redis masters lose their volumes at once: all slots are serve
 
 test("the stack adopts the new claims and can enlarge them, and status finds nothing wrong", async () => {
   await configure("redis.storage", "2Gi");
-  await pulumi("up", "--yes", "--refresh");
+  await pulumi("up", "--yes", "--refresh", "--run-program");
   await eventually(async () => {
     expect(await tryLaunch(["status"])).toMatchObject({ code: 0 });
   }, recovery);

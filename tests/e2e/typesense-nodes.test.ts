@@ -17,7 +17,7 @@ test("preview refuses to scale one node to three, and the documented procedure d
   ]);
   for (const command of commands.slice(0, 2)) await succeed("sh", ["-euc", command], { timeout: 120 });
   await configure("typesense.replicas", "3");
-  await pulumi("up", "--yes", "--skip-preview", "--refresh");
+  await pulumi("up", "--yes", "--skip-preview", "--refresh", "--run-program");
   await ready(3);
   await pulumi("preview", "--expect-no-changes");
 });

@@ -95,7 +95,7 @@ begin
   select string_agg(c.oid::regclass::text, ', ' order by c.oid::regclass::text) into names
     from debezium.added_table added join pg_class c on c.oid = added.id;
   if names is not null then
-    return next format('capture has got %s: rows from before are in no event. When the update has ended, send them:'
+    return next format('change data capture has got %s: rows from before are in no event. When the update has ended, send them:'
       ' kubectl exec --namespace nx-persistent service/nx-postgresql-primary -- psql --username=postgres --dbname=%s'
       ' --command ''call debezium.send_added_tables()''', names, current_database());
   end if;

@@ -44,7 +44,7 @@ await_leader() {
     done
     [ -n "$serving" ] || return 0
     [ "$serving" = "$said" ] || echo "this volume is empty and no controller leads: not starting without the metadata that" \
-      "$serving has. If the volumes of two controllers are lost: docs/operations.md, \"When a volume is lost\"" >&2
+      "$serving has. If the volumes of two controllers are lost: docs/lost-volumes.md" >&2
     said=$serving
     sleep 2
   done

@@ -40,6 +40,8 @@ const brokerFiles = ["init.sh", "quorum.sh", "replication.sh", "stop.sh", "log4j
 /** What Jobs run, and what `npm run status` asks. */
 const otherFiles = ["tool.sh", "users.sh", "topics.sh", "check.sh"] as const;
 
+const jobScripts = (name: string) => readFiles(import.meta.dirname, [name, "tool.sh"]);
+
 /** Kafka in KRaft mode. Clients log in with SCRAM and connect to each broker by its own name. */
 export class Kafka extends pulumi.ComponentResource implements KafkaStore {
   readonly bootstrapServers: string;
@@ -79,7 +81,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     const others = readFiles(import.meta.dirname, otherFiles);
     const logins = this.#users.map(({ username }) => username);
     const acls = settings.enforceClientRights && {
-      ...readFiles(import.meta.dirname, ["acls.sh"]),
+      ...jobScripts("acls.sh"),
       ...aclFiles(logins, clients),
     };
     // Every volume is marked with it when it is formatted. The keepers have the ID and the users of a layer that was taken over.
@@ -129,12 +131,12 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     // The users' Secrets have new passwords at once. An update that fails during the brokers' rollout would never start the Job.
     const before = this.#isRotation(args).apply((isRotation): pulumi.Resource => (isRotation ? config : brokers));
     const tools = { settings, image, pool: pools.default };
-    this.usersReady = this.#usersJob(tools, others, [config, before]);
+    this.usersReady = this.#usersJob(tools, [config, before]);
     if (acls) {
       const pod = aclsPod({ ...tools, checksums: { files: checksum(acls) } });
       this.usersReady = initJob(aclsJob, { namespace, pod }, { ...own, dependsOn: [config, brokers, this.usersReady] });
     }
-    if (Object.keys(settings.topics).length > 0) this.#topicsJob(tools, others, [config, brokers]);
+    if (Object.keys(settings.topics).length > 0) this.#topicsJob(tools, [config, brokers]);
     if (exporters) {
       const exporter = { settings: exporters, image: args.image("kafkaExporter") };
       // It ends if no broker answers.
@@ -172,7 +174,6 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
 
   #usersJob(
     tools: Omit<ToolPodArgs, "checksums">,
-    files: Readonly<Record<"users.sh", string>>,
     dependsOn: readonly pulumi.Input<pulumi.Resource>[],
   ): pulumi.Resource {
     const own = { parent: this };
@@ -182,16 +183,12 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     const checksums = Object.fromEntries(this.#users.map(({ username, checksum }) => [`user-${username}`, checksum]));
     const pod = usersPod({
       ...tools,
-      checksums: { script: checksum({ "users.sh": files["users.sh"] }), ...checksums },
+      checksums: { script: checksum(jobScripts("users.sh")), ...checksums },
     });
     return initJob(usersJob, { namespace, pod }, { ...own, dependsOn: [...dependsOn, passwords, ...this.#users] });
   }
 
-  #topicsJob(
-    tools: Omit<ToolPodArgs, "checksums">,
-    files: Readonly<Record<"topics.sh", string>>,
-    dependsOn: readonly pulumi.Resource[],
-  ): void {
+  #topicsJob(tools: Omit<ToolPodArgs, "checksums">, dependsOn: readonly pulumi.Resource[]): void {
     const own = { parent: this };
     const { namespace } = kafka;
     const data = topicFiles(tools.settings.topics);
@@ -206,7 +203,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     const topics = configMap(topicsJob, { namespace }, data, { ...own, hooks: { beforeUpdate: [guard] } });
     const pod = topicsPod({
       ...tools,
-      checksums: { script: checksum({ "topics.sh": files["topics.sh"] }), topics: checksum(data) },
+      checksums: { script: checksum(jobScripts("topics.sh")), topics: checksum(data) },
     });
     initJob(topicsJob, { namespace, pod }, { ...own, dependsOn: [...dependsOn, topics] });
   }

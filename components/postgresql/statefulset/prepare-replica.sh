@@ -11,7 +11,7 @@ clone_reason() {
     # the only one that is left. The files of a former primary are not removed, but set aside.
     [ -e "$primary_files" ] ||
       fail "the primary $PRIMARY_HOST has another database than this server. Its volume may have been lost while this server was" \
-        "down: then make this server the primary (docs/operations.md, \"When a volume is lost\"). If you need nothing that is in" \
+        "down: then make this server the primary (docs/lost-volumes.md). If you need nothing that is in" \
         "this server, remove $PGDATA and restart the pod"
     echo "the primary has another database"
   elif [ -s "$clone_wanted" ]; then

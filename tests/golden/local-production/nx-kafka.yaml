@@ -1,9 +1,9 @@
 ConfigMap nx-broker/nx-kafka (not in production):
   apiVersion: v1
   data:
-    check.sh: components/kafka/statefulset/check.sh eb54e7651f03
+    check.sh: components/kafka/statefulset/check.sh 1a86d603ad69
     cluster-id: AAAAAAAAQACAAAAAAAAAAA
-    init.sh: components/kafka/statefulset/init.sh 4ddf53304e98
+    init.sh: components/kafka/statefulset/init.sh 0ae92db9f3fc
     log4j2.yaml: components/kafka/statefulset/log4j2.yaml 2e43c874fa2f
     quorum.sh: components/kafka/statefulset/quorum.sh 766b8199cc18
     replication.sh: components/kafka/statefulset/replication.sh 6fcf59a06234
@@ -53,7 +53,7 @@ ConfigMap nx-broker/nx-kafka (not in production):
     stop.sh: components/kafka/statefulset/stop.sh 9bdeda93e174
     tool.sh: components/kafka/statefulset/tool.sh a8cae097c8e7
     topics.sh: components/kafka/statefulset/topics.sh 32f26584bb20
-    users.sh: components/kafka/statefulset/users.sh 3f6b97755c71
+    users.sh: components/kafka/statefulset/users.sh d714e45986d9
   kind: ConfigMap
   metadata:
     labels:
@@ -79,7 +79,7 @@ Job nx-broker/nx-kafka-scram-init (not in production):
     template:
       metadata:
         annotations:
-          checksum/script: 3f6b97755c71ffd48d4169d79ee774a58cb9e0959e366b3555f748d5f31f0f20
+          checksum/script: dc6ae4efbfcd45376e2af77328d630a6c9da6e7de110e53cd5cf629f4a18786c
           checksum/user-nx.debezium: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
           checksum/user-nx.local-production: 6d3a1ebe30fcba0edc447aedb613ff13150378ff732f82dd2ad63a3a6103adcb
         labels:
@@ -364,7 +364,7 @@ StatefulSet nx-broker/nx-kafka (not in production):
     template:
       metadata:
         annotations:
-          checksum/files: 063830c94089da01d7508b0c304ea6200c45d545378370ce54d0bfbe8174ab68
+          checksum/files: 8f9d74836e2ab1f069d4eb36c2d790d7310f0e65189ab2ca1c7db9971d3ccb0e
           checksum/jaas: c0618315ad4a3cc9f72845fbd86c4beaf27b115fd8a54fd6d73757728e0b4fb0
         labels:
           app.kubernetes.io/managed-by: pulumi

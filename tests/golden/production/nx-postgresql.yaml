@@ -185,7 +185,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     staging: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
   data.check.sh:
     staging: components/postgresql/statefulset/check.sh 509677d0c31b
-    other: components/postgresql/cloudnative-pg/check.sh a82a0a4f53bc
+    other: components/postgresql/cloudnative-pg/check.sh 4088bdd5161e
   data.common.sh:
     staging: components/postgresql/statefulset/common.sh c715b7c83537
     other: components/postgresql/cloudnative-pg/common.sh b488d35f7124
@@ -198,7 +198,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.pg_hba.conf:
     staging: components/postgresql/statefulset/pg_hba.conf b62233d4fa9e
   data.prepare-replica.sh:
-    staging: components/postgresql/statefulset/prepare-replica.sh 58eaa8a1256e
+    staging: components/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
   data.promote.sh:
     staging: components/postgresql/statefulset/promote.sh 2176d7f5c9b5
   data.standby.sh:

@@ -2,8 +2,8 @@ ConfigMap nx-search/nx-typesense (not in staging):
   apiVersion: v1
   data:
     alive.sh: components/typesense/alive.sh e2f1314b81c3
-    check.sh: components/typesense/check.sh 13c6894b1b5c
-    elect.sh: components/typesense/elect.sh 68eb64b079f1
+    check.sh: components/typesense/check.sh 4397cc8d8fe7
+    elect.sh: components/typesense/elect.sh ec4fcefb0b53
     http.sh: components/typesense/http.sh a2e9ff3557fb
     names: |
       nx-typesense-0.nx-typesense-headless.nx-search.svc.cluster.local nx-typesense-1.nx-typesense-headless.nx-search.svc.cluster.local nx-typesense-2.nx-typesense-headless.nx-search.svc.cluster.local
@@ -635,7 +635,7 @@ StatefulSet nx-search/nx-typesense:
     staging: 1
     other: 3
   spec.template.metadata.annotations.checksum/scripts:
-    other: 7a651b89640b5390e94df33ca62cf314df288e41be7650ce3f4aabace770124a
+    other: 80d854cfb456a1da42bcd90258d7aa89189e2a8fb3486252a7d5b32be1fe4eb3
   spec.template.spec.containers[typesense].args[3]:
     other: --nodes=/data/nodes
   spec.template.spec.containers[typesense].args[4]:

@@ -7,7 +7,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     heartbeat.sql: components/debezium/capture/heartbeat.sql ddba1150e20e
     lost-worker.sql: components/debezium/capture/lost-worker.sql 4a7d99aa41ee
     partitions.sql: components/debezium/capture/partitions.sql 3e689991420b
-    problems.sql: components/debezium/capture/problems.sql dfac75e331da
+    problems.sql: components/debezium/capture/problems.sql 0dd5ca95bd4a
     sql-job.sh: components/store/sql-job.sh e57df7f29995
     stale-slot.sql: components/debezium/capture/stale-slot.sql 188d0c8e31c5
     topic-names.sql: components/debezium/capture/topic-names.sql e5b2b9f1acf0
@@ -344,7 +344,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 8e813d92770e75f4a1a4ee27c8ba757280ce7576a8235a8b3cc5c18f8417a3d1
+          checksum/files: d69e23b3a437acc946d6f8ea336726f5f9f5802db85e3577245dd0931e37fbbf
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -90,7 +90,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     init-replica.sh: components/postgresql/statefulset/init-replica.sh fbf8f7026ba2
     ownership.sql: components/postgresql/ownership.sql 8e4306bdda7d
     pg_hba.conf: components/postgresql/statefulset/pg_hba.conf b62233d4fa9e
-    prepare-replica.sh: components/postgresql/statefulset/prepare-replica.sh 58eaa8a1256e
+    prepare-replica.sh: components/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
     primary-problems.sql: components/postgresql/primary-problems.sql 6d565f330163
     promote.sh: components/postgresql/statefulset/promote.sh 2176d7f5c9b5
     standby.sh: components/postgresql/statefulset/standby.sh dd352fef8b26
@@ -915,7 +915,7 @@ StatefulSet nx-persistent/nx-postgresql-replica:
     template:
       metadata:
         annotations:
-          checksum/files: 8db805892a6e5a72fd4aba0c233b65e2554fa383d646cd03ae421d43239fb15a
+          checksum/files: f8f84da7c128b96de60fd36002957b8da4fb28bdf524d6a80bf20c4c107d2672
           checksum/repl-user: 59982f57b0ac60b36b9231a5a714b71bf8c557660a70ade153e5d18b006e3ccf
         labels:
           app.kubernetes.io/component: replica

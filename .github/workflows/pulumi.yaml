@@ -56,6 +56,7 @@ jobs:
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
         with:
+          pulumi-version: &pulumi 3.280.0
           command: preview
           stack-name: ${{ matrix.stack }}
           policyPacks: policies
@@ -94,6 +95,7 @@ jobs:
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
         with:
+          pulumi-version: *pulumi
           command: preview
           stack-name: ${{ matrix.stack }}
           policyPacks: policies
@@ -103,6 +105,7 @@ jobs:
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
         with:
+          pulumi-version: *pulumi
           command: up
           stack-name: ${{ matrix.stack }}
           policyPacks: policies
@@ -144,6 +147,7 @@ jobs:
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
         with:
+          pulumi-version: *pulumi
           command: preview
           stack-name: ${{ matrix.stack }}
           refresh: true

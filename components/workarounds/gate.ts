@@ -36,7 +36,7 @@ function requireKnownShutdown(): void {
     return;
   throw new Error(
     "This version of @pulumi/pulumi ends a program in a way that bana-data-layer does not know, so a refused update could delete " +
-      "the stack's resources. Nothing was changed. Upgrade bana-data-layer, or run `npm install @pulumi/pulumi@3.259.0`.",
+      "the stack's resources. Nothing was changed. Upgrade bana-data-layer, or run `npm install @pulumi/pulumi@3.280.0`.",
   );
 }
 

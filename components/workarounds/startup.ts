@@ -22,6 +22,6 @@ for (const unused of ["@npmcli/arborist", "./typescript-shim.js"]) {
   }
 }
 
-// The SDK sends four debug messages a resource to the engine, one after the other, and generated passwords are in them.
+// The SDK sends four debug messages a resource to the engine, one after the other. Older ones put passwords into them.
 const { log } = require("@pulumi/pulumi") as typeof Pulumi;
 Object.assign(log, { debug: () => Promise.resolve() });

@@ -59,9 +59,8 @@ test("a status appears in the row of a resource that is being created, and only 
   expect(outcomes["status"]?.output).not.toContain("second line");
 });
 
-test("--debug prints secrets, unless the program begins with startup.ts", () => {
-  expect(outcomes["debug"]?.output).toContain("Generated4You");
-  expect(outcomes["debugAfterStartup"]).toMatchObject({
+test.each(["debug", "debugAfterStartup"])("--debug prints no secret: %s", (run) => {
+  expect(outcomes[run]).toMatchObject({
     error: "",
     output: expect.not.stringContaining("Generated4You"),
   });

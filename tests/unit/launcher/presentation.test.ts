@@ -20,6 +20,13 @@ test.each([
   expect(readFileSync(file, "utf8")).toContain(line(pinned(dependency)));
 });
 
+test.each([".github/workflows/pulumi.yaml", "template/package.json"])(
+  "%s pins the version of Pulumi that the tests run",
+  (file) => {
+    expect(readFileSync(path.join(checkout, file), "utf8").split(/["\s]/)).toContain(pinned("@pulumi/pulumi"));
+  },
+);
+
 test("stores are printed as a table, or as a list on a narrow terminal", () => {
   const connection = connectionTo({
     name: "s",

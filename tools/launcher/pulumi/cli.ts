@@ -16,29 +16,32 @@ export interface PulumiCli {
   readonly hasLanguageHost: boolean;
 }
 
+/** The oldest CLI that the launcher has run with. */
+const OLDEST = "3.259.0";
+/** It downloads any version, and is not published for each. */
+const INSTALLER = "pulumi@3.265.0";
 const DOWNLOAD_MS = 300_000;
 const VERSION_MS = 20_000;
 
 /**
- * The Pulumi CLI on PATH, if it is at least as new as the SDK that package.json pins; otherwise the one that npm's
- * `pulumi` package downloads. Undefined if the download fails.
+ * The Pulumi CLI on PATH, if it is new enough; otherwise the version of the SDK that package.json pins, which npm's `pulumi`
+ * package downloads. Undefined if the download fails.
  */
 export async function findCli(cacheDir: string, report: Reporter): Promise<PulumiCli | undefined> {
-  const version = pinned("@pulumi/pulumi");
-  const installed = await installedCli(version);
+  const installed = await installedCli();
   if (installed !== undefined) return installed;
-  const directory = await downloadCli(cacheDir, version, report);
+  const directory = await downloadCli(cacheDir, pinned("@pulumi/pulumi"), report);
   return directory === undefined ? undefined : { directory, hasLanguageHost: true };
 }
 
-async function installedCli(minimum: string): Promise<PulumiCli | undefined> {
+async function installedCli(): Promise<PulumiCli | undefined> {
   const program = onPath("pulumi");
   if (program === undefined) return undefined;
   const env = { ...process.env, PULUMI_SKIP_UPDATE_CHECK: "true" };
   const { code, stdout } = await run({ argv: [program, "version"], env, timeoutMs: VERSION_MS });
   const directory = path.dirname(await realpath(program));
   const hasLanguageHost = existsSync(path.join(directory, "pulumi-language-nodejs"));
-  return code === 0 && isAtLeast(stdout, minimum) ? { directory, hasLanguageHost } : undefined;
+  return code === 0 && isAtLeast(stdout, OLDEST) ? { directory, hasLanguageHost } : undefined;
 }
 
 async function downloadCli(cacheDir: string, version: string, report: Reporter): Promise<string | undefined> {
@@ -47,8 +50,8 @@ async function downloadCli(cacheDir: string, version: string, report: Reporter):
     title: "Looking for a Pulumi CLI to download",
     report,
     fill: async (home, log) => {
-      const argv = ["npm", "exec", "--yes", `--package=pulumi@${version}`, "--", "pulumi", "version"] as const;
-      const env = { ...process.env, PULUMI_HOME: home };
+      const argv = ["npm", "exec", "--yes", `--package=${INSTALLER}`, "--", "pulumi", "version"] as const;
+      const env = { ...process.env, PULUMI_HOME: home, PULUMI_VERSION: version };
       await outputOf({ argv, cwd: home, env, log: log.path, timeoutMs: DOWNLOAD_MS });
     },
   });
@@ -68,7 +71,7 @@ export const cliBuild: GoBuild = {
   name: "pulumi-cli",
   command,
   seconds: 180,
-  reason: `version ${pinned("@pulumi/pulumi")} or newer is not on PATH, and npm's pulumi package could not download it`,
+  reason: `version ${OLDEST} or newer is not on PATH, and npm's pulumi package could not download it`,
   build: (log, cacheDir, directory) => buildGo(log, cacheDir, command, directory),
 };
 

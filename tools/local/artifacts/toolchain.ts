@@ -21,7 +21,7 @@ const GO = {
   version: "1.26.3",
   sha256: "79ca91d63d14f0eb151a6e3e199b880e277e8485083f7001321b6c3178f877da",
 };
-/** For modules that demand a newer Go than conda-forge's, as the operators' do. Go downloads and verifies it itself. */
+/** For modules that demand a newer Go than conda-forge's. Go downloads and verifies it itself. */
 const NEWER_GO = "go1.26.8";
 const JAVA = {
   name: "openjdk",

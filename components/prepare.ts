@@ -19,6 +19,7 @@ import { choosePlacement } from "./placement/choose.ts";
 import type { Placement } from "./placement/rules.ts";
 import { checkDeletions } from "./postgresql/cloudnative-pg/deletion.ts";
 import { liveClusters } from "./postgresql/cloudnative-pg/live-clusters.ts";
+import { withRunningImage } from "./postgresql/cloudnative-pg/running-image.ts";
 import type { LiveClusters } from "./postgresql/cloudnative-pg/state.ts";
 import { livePrimary } from "./postgresql/statefulset/live-primary.ts";
 import { withApiServer } from "./preflight/api-server.ts";
@@ -110,7 +111,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
   const reconcilers = await findReconcilers(found);
   kubeconfig ??= providerKubeconfig(context);
   return {
-    settings,
+    settings: await withRunningImage(settings, postgresqlClusters),
     manifests,
     context,
     kubeconfig,

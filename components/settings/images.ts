@@ -15,9 +15,9 @@ export const images = z.strictObject({
     .default("ghcr.io/icoretech/pgbouncer-docker:1.24.1"),
   cloudNativePgPostgresql: image()
     .describe(
-      "PostgreSQL 17 for CloudNativePG. A change triggers a rolling update and a switchover; do not change other PostgreSQL settings in the same update",
+      "PostgreSQL 17 for CloudNativePG. Unless it is set, a running layer keeps the default that it began with. A change triggers a rolling update and a switchover; do not change other PostgreSQL settings in the same update",
     )
-    .default("ghcr.io/cloudnative-pg/postgresql:17.11-standard-trixie"),
+    .default("ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie"),
   cloudNativePgPooler: image()
     .describe("PgBouncer for CloudNativePG")
     .default("ghcr.io/cloudnative-pg/pgbouncer:1.25.2"),

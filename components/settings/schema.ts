@@ -52,5 +52,8 @@ export const settingsSchema = z
   .superRefine(aliasFitsEncryption)
   .overwrite(withEncryptionOfAlias);
 
-export type Settings = z.output<typeof settingsSchema>;
+export type Settings = z.output<typeof settingsSchema> & {
+  /** The keys of `images` that the stack sets, also to their defaults. */
+  readonly chosenImages?: readonly string[];
+};
 export type SchemaInput = z.input<typeof settingsSchema>;

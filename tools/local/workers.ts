@@ -70,7 +70,8 @@ async function setLink(worker: NodeSpec, ...change: readonly string[]): Promise<
   await promisify(execFile)("nsenter", [...inControl, "/sbin/ip", "link", "set", worker.link.name, ...change]);
 }
 
-function pidOf({ nodeName, stateDir }: NodeSpec): number {
+/** The host PID of a running node's init process. */
+export function pidOf({ nodeName, stateDir }: NodeSpec): number {
   const pid = findNode(stateDir);
   if (pid === undefined) throw new Error(`node ${nodeName} is not running`);
   return pid;

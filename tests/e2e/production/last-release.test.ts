@@ -1,14 +1,27 @@
 /** A layer of release 0.4.0 comes over by one plain `pulumi up`, while clients write to every store. */
+import { cloudNativePgPostgresql } from "../../../tools/local/images/cloudnative-pg.ts";
+import { tagImage } from "../../../tools/local/node/images.ts";
+import { pidOf } from "../../../tools/local/workers.ts";
+import { readSpec } from "../../../tools/local/node/spec.ts";
 import { eventually } from "../support/eventually.ts";
 import { launch } from "../support/launcher.ts";
 import { allReady } from "../support/nodes/placement.ts";
 import { configureWriters, Writers } from "../support/nodes/writers.ts";
+import { serverPods } from "../support/production/cluster.ts";
 import { deployRelease } from "../support/release.ts";
-import { planned, pulumi } from "../support/stack.ts";
+import { session } from "../support/session.ts";
+import { configure, planned, pulumi, unset } from "../support/stack.ts";
 
 const writers = new Writers();
+const setting = "images.cloudNativePgPostgresql";
+/** The defaults of the two releases. */
+const former = "ghcr.io/cloudnative-pg/postgresql:17.11-standard-trixie";
+const newest = "ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie";
+const images = async () => (await serverPods()).map(({ spec }) => spec.containers[0]?.image);
 
 beforeAll(async () => {
+  await tagImage(pidOf(readSpec(session().stateDir)), cloudNativePgPostgresql.reference, former, newest);
+  await unset(setting);
   await configureWriters();
   await deployRelease("761942e8");
   await writers.start();
@@ -17,9 +30,16 @@ beforeAll(async () => {
 afterAll(() => writers.remove());
 
 test("one update brings it over, and a second preview shows no change", async () => {
-  await pulumi("up", "--yes", "--suppress-outputs");
+  expect(await pulumi("up", "--yes", "--suppress-outputs")).toContain(`${setting} ${newest}`);
+  expect(await images()).toEqual([former, former, former]);
   expect(await planned()).toEqual([]);
   await eventually(() => launch(["status"]), { timeout: 240 });
+});
+
+test("the next update takes PostgreSQL's newest patch release", async () => {
+  await configure(setting, newest);
+  await pulumi("up", "--yes", "--skip-preview");
+  expect(await images()).toEqual([newest, newest, newest]);
 });
 
 test("new rows reach the search, and nothing acknowledged is lost", async () => {

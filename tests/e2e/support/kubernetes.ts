@@ -40,7 +40,7 @@ export interface Pod extends KubernetesObject {
   readonly spec: {
     readonly nodeName?: string;
     readonly initContainers?: readonly { name: string }[];
-    readonly containers: readonly { name: string }[];
+    readonly containers: readonly { name: string; image?: string }[];
   };
   readonly status: {
     readonly phase: string;

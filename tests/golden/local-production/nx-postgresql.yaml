@@ -9,7 +9,7 @@ Cluster nx-persistent/nx-postgresql:
     production: required
     other: preferred
   spec.imageName:
-    production: ghcr.io/cloudnative-pg/postgresql:17.11-standard-trixie
+    production: ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie
     other: local.bana/debian-cnpg-postgresql:17
   spec.postgresql.parameters.effective_cache_size:
     production: 1536MB

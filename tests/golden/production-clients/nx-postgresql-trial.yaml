@@ -79,7 +79,7 @@ Job nx-persistent/nx-postgresql-trial (not in production):
                 value: max_wal_size lock_timeout
               - name: DEPLOYED
                 value: ""
-            image: ghcr.io/cloudnative-pg/postgresql:17.11-standard-trixie
+            image: ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie
             name: trial
             resources:
               limits:

@@ -53,7 +53,7 @@ Cluster nx-persistent/nx-postgresql (not in staging):
     ephemeralVolumesSizeLimit:
       shm: 256Mi
       temporaryData: 1Gi
-    imageName: ghcr.io/cloudnative-pg/postgresql:17.11-standard-trixie
+    imageName: ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie
     inheritedMetadata:
       labels:
         app.kubernetes.io/part-of: bana-data-layer

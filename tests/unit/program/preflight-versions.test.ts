@@ -4,6 +4,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { rootCertificates } from "node:tls";
 import { checkCertificates, readCertificates } from "../../../components/operators/certificates.ts";
+import { withRunningImage } from "../../../components/postgresql/cloudnative-pg/running-image.ts";
+import { readSettings } from "../../../components/settings/index.ts";
 import { clusterWith } from "./cluster.ts";
 import { definitions, kafka, onExistingOperators, strimzi } from "./operator-objects.ts";
 import { findings, matching, named, settingsWith } from "./preflight.ts";
@@ -26,6 +28,22 @@ test.each([
   const live = named("apps/v1", "StatefulSet", place, { spec: { template: { spec: { containers: [{ image }] } } } });
   const found = await findings({ has: image ? [live] : [], settings: { images: { [store]: wanted } } });
   expect(found).toEqual(matching(...expected));
+});
+
+const patch = (number: number) => `ghcr.io/cloudnative-pg/postgresql:17.${number}-standard-trixie`;
+
+test.each([
+  ["a new layer takes the newest", undefined, undefined, patch(12)],
+  ["a running one keeps its default", patch(11), undefined, patch(11)],
+  ["also from a mirror", `mirror.example.com/${patch(11)}`, undefined, patch(11)],
+  ["until the stack names the newest", patch(11), patch(12), patch(12)],
+  ["a mistyped one goes with its setting", patch(99), undefined, patch(12)],
+])("PostgreSQL's image: %s", async (_, imageName, cloudNativePgPostgresql, expected) => {
+  const clusters = new Map(imageName ? [["nx-postgresql", { spec: { imageName } }]] : []);
+  const config = { "bana-data-layer:images": JSON.stringify({ cloudNativePgPostgresql }) };
+  const settings = readSettings("bana-data-layer", config, { cluster: { context: "any" } });
+  const { images } = await withRunningImage(settings, clusters);
+  expect(images.cloudNativePgPostgresql).toBe(expected);
 });
 
 test.each(["existing", "install"])("a Strimzi that no table knows tells its versions of Kafka: %s", async (mode) => {

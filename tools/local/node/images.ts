@@ -35,6 +35,11 @@ export async function importImage(pid: number, { reference, archive }: ImageArch
   await ctr(pid, "images", "label", reference, PINNED_LABEL, `${ARCHIVE_LABEL}=${keyOf(archive)}`);
 }
 
+/** Gives an imported image more references. */
+export async function tagImage(pid: number, reference: string, ...others: readonly string[]): Promise<void> {
+  await ctr(pid, "images", "tag", "--force", reference, ...others);
+}
+
 /**
  * Gives a new node the images of a stopped node that has never run a pod. Arguments are state directories. Files are hard
  * links, except for the databases, which containerd changes in place.

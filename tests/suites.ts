@@ -121,6 +121,13 @@ export const suites: readonly Suite[] = [
     covers: [...ofClients, ...ofParameters],
   },
   {
+    name: "local-versions",
+    stack: "local",
+    startsEmpty: true,
+    files: ["newest-images"],
+    covers: ["components/settings/images.ts", "docs/versions.md"],
+  },
+  {
     name: "local-nodes",
     stack: "local",
     nodes: 3,
@@ -266,6 +273,14 @@ export const suites: readonly Suite[] = [
       "components/postgresql/cloudnative-pg",
       "components/debezium",
     ],
+  },
+  {
+    name: "production-elastic",
+    stack: "local-production",
+    nodes: 5,
+    startsEmpty: true,
+    files: production("replaced-nodes"),
+    covers: ["components/placement", "tools/launcher/cluster"],
   },
   {
     name: "production-isolation",

@@ -95,6 +95,12 @@ export async function prepareArtifacts({ cacheDir, report, ...extras }: Artifact
   };
 }
 
+/** Builds images that no cluster gets at its start. They must contain no Go command. */
+export const buildImages = (
+  { cacheDir, report }: ArtifactOptions,
+  definitions: readonly Image[],
+): Promise<ImageArchive[]> => new ArtifactBuilder(cacheDir, {}, report).images(definitions);
+
 const commandsOf = ({ operators, monitoring }: Extras): readonly GoCommand[] => [
   ...goCommands,
   ...(operators ? operatorCommands : []),

@@ -6,7 +6,7 @@ import { withLock } from "./cache.ts";
 import { run, withRetries } from "./command.ts";
 
 /** A Debian release. */
-export type Suite = "bookworm" | "trixie";
+export type Suite = "bookworm" | "trixie" | "forky";
 
 /** Packages that, with their dependencies, make up a root file system. */
 export interface PackageSet {

@@ -37,7 +37,7 @@ export const cloudNativePgPostgresql: Image = {
       "/var/lib/postgresql": { mode: 0o1777, owner: POSTGRES_USER.uid },
       "/var/run/postgresql": { mode: 0o3777, owner: POSTGRES_USER.uid },
     },
-    links: { ...postgresqlPrograms, "/usr/bin/awk": "mawk" },
+    links: { ...postgresqlPrograms(17), "/usr/bin/awk": "mawk" },
   },
   config: { user: "26", command: ["postgres"], env: { PATH, LANG: "C.UTF-8" } },
 };

@@ -6,15 +6,15 @@ const KAFKA_USER = { name: "kafka", uid: 1001, home: "/kafka", shell: "/sbin/nol
 // Writable by every user, as in the upstream image.
 const writableByAll = { mode: 0o777, owner: KAFKA_USER.uid };
 
-/** Versions of an image, and the folder with the files that pin them. */
+/** Versions of an image, and the Maven projects that pin them. */
 interface Release extends Pick<Image, "reference" | "upstream"> {
   readonly debezium: string;
   readonly kafka: string;
-  readonly folder: string;
+  readonly poms: { readonly worker: string; readonly plugin: string };
 }
 
 /** Kafka Connect worker with the Debezium PostgreSQL connector. */
-const connect = ({ reference, upstream, debezium: version, kafka, folder }: Release): Image => ({
+export const connect = ({ reference, upstream, debezium: version, kafka, poms }: Release): Image => ({
   reference,
   upstream,
   filesystem: {
@@ -24,8 +24,8 @@ const connect = ({ reference, upstream, debezium: version, kafka, folder }: Rele
       packages: [...SHELL, ...JAVA.packages, "bash", "curl", "findutils", "hostname", "procps"],
     },
     maven: {
-      "/kafka/libs": `${folder}/connect/pom.xml`,
-      "/kafka/connect/debezium-connector-postgres": `${folder}/plugin/pom.xml`,
+      "/kafka/libs": poms.worker,
+      "/kafka/connect/debezium-connector-postgres": poms.plugin,
     },
     copies: {
       "/docker-entrypoint.sh": "debezium/docker-entrypoint.sh",
@@ -66,7 +66,7 @@ export const debezium = connect({
   upstream: "docker.io/debezium/connect:3.0.0.Final",
   debezium: "3.0.0.Final",
   kafka: "3.8.0",
-  folder: "debezium",
+  poms: { worker: "debezium/connect/pom.xml", plugin: "debezium/plugin/pom.xml" },
 });
 
 /** The newest 3.0, in stack `local-production`: so the tests cover both versions. */
@@ -75,5 +75,5 @@ export const newerDebezium = connect({
   upstream: "quay.io/debezium/connect:3.0.8.Final",
   debezium: "3.0.8.Final",
   kafka: "3.9.0",
-  folder: "debezium/newer",
+  poms: { worker: "debezium/newer/connect/pom.xml", plugin: "debezium/newer/plugin/pom.xml" },
 });

@@ -1,3 +1,4 @@
+import type { Suite } from "../artifacts/debian.ts";
 import { BUSYBOX, FLOCK, type Image, PATH } from "./image.ts";
 
 const POSTGRESQL_PROGRAMS = [
@@ -32,18 +33,19 @@ export const POSTGRESQL_EXCLUDES = [
 const POSTGRESQL_ONLY_PATHS = { ...BUSYBOX.onlyPaths, procps: [] };
 
 /** Links to the server's and clients' programs in a directory on PATH. */
-export const postgresqlPrograms = Object.fromEntries(
-  POSTGRESQL_PROGRAMS.map((name) => [`/usr/local/bin/${name}`, `/usr/lib/postgresql/17/bin/${name}`]),
-);
+export const postgresqlPrograms = (major: number) =>
+  Object.fromEntries(
+    POSTGRESQL_PROGRAMS.map((name) => [`/usr/local/bin/${name}`, `/usr/lib/postgresql/${major}/bin/${name}`]),
+  );
 
 /** PostgreSQL server and clients. */
-export const postgresql: Image = {
-  reference: "local.bana/debian-postgresql:17",
-  upstream: "docker.io/library/postgres:17-alpine",
+export const postgresqlOf = (major: number, suite: Suite): Image => ({
+  reference: `local.bana/debian-postgresql:${major}`,
+  upstream: `docker.io/library/postgres:${major}-alpine`,
   filesystem: {
     debian: {
-      suite: "trixie",
-      packages: [...BUSYBOX.packages, "postgresql-17", "tzdata", "util-linux"],
+      suite,
+      packages: [...BUSYBOX.packages, `postgresql-${major}`, "tzdata", "util-linux"],
       onlyPaths: { ...POSTGRESQL_ONLY_PATHS, ...FLOCK },
       excludes: POSTGRESQL_EXCLUDES,
     },
@@ -54,7 +56,7 @@ export const postgresql: Image = {
       "/var/run/postgresql": { mode: 0o3777, owner: POSTGRES_USER.uid },
       "/docker-entrypoint-initdb.d": { mode: 0o755 },
     },
-    links: postgresqlPrograms,
+    links: postgresqlPrograms(major),
     setup: [BUSYBOX.setup],
   },
   // No entry point: Debian does not have the upstream script, which initializes an empty volume.
@@ -63,11 +65,13 @@ export const postgresql: Image = {
     env: {
       PATH,
       LANG: "C.UTF-8",
-      PG_MAJOR: "17",
+      PG_MAJOR: String(major),
       PGDATA: "/var/lib/postgresql/data",
     },
   },
-};
+});
+
+export const postgresql = postgresqlOf(17, "trixie");
 
 /** PgBouncer and PostgreSQL clients. */
 export const pgbouncer: Image = {

@@ -15,22 +15,33 @@ export const redisPackages: readonly CondaPackage[] = [
   },
 ];
 
-/** The original Redis server and command-line tools, as conda-forge builds them. Running stacks have the reference. */
-export const redis: Image = {
-  reference: "local.bana/pypi-redis:7.4",
-  formerly: ["local.bana/debian-redis:7.0"],
-  upstream: "docker.io/library/redis:7-alpine",
+/**
+ * The original Redis server and command-line tools, as conda-forge builds them.
+ * @param libraries further Debian packages that this release needs
+ */
+export const redisOf = (
+  release: Partial<CondaPackage> = {},
+  libraries: readonly string[] = [],
+): Pick<Image, "filesystem" | "config"> => ({
   filesystem: {
     debian: {
       suite: "trixie",
-      packages: [...BUSYBOX.packages, "util-linux", "libgcc-s1", "libssl3t64"],
+      packages: [...BUSYBOX.packages, "util-linux", "libgcc-s1", "libssl3t64", ...libraries],
       onlyPaths: { ...BUSYBOX.onlyPaths, ...FLOCK },
     },
-    conda: { [PROGRAMS]: redisPackages },
+    conda: { [PROGRAMS]: redisPackages.map((each) => ({ ...each, ...release })) },
     users: [REDIS_USER],
     directories: { "/data": { mode: 0o755, owner: REDIS_USER.uid } },
     setup: [BUSYBOX.setup],
   },
   // No entry point: the upstream script only handles a start as root.
   config: { command: ["redis-server"], workingDirectory: "/data", env: { PATH } },
+});
+
+/** Running stacks have the reference. */
+export const redis: Image = {
+  reference: "local.bana/pypi-redis:7.4",
+  formerly: ["local.bana/debian-redis:7.0"],
+  upstream: "docker.io/library/redis:7-alpine",
+  ...redisOf(),
 };

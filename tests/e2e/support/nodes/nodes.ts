@@ -37,10 +37,27 @@ async function isUnreachable(node: string): Promise<boolean> {
   return found?.spec.taints?.some(({ key }) => /^node\.kubernetes\.io\/(unreachable|not-ready)$/.test(key)) ?? false;
 }
 
+/** A worker that has left registers as a new Node, in this zone. */
+export async function join(node: string, zone: string): Promise<void> {
+  const { worker, ...spec } = specOf(node);
+  await startWorker({ ...spec, ...(worker && { worker: { ...worker, zone } }) });
+  await eventually(() => kubectl(["wait", `node/${node}`, "--for=condition=Ready"]), { timeout: 180 });
+}
+
+/** The provider deletes a machine, and its Node. */
+export async function leave(node: string): Promise<void> {
+  await kill(node);
+  await kubectl(["delete", "node", node]);
+}
+
+/** Cordons a node and evicts its pods. Throws if that does not end. */
+export const evictAll = (node: string): Promise<string> =>
+  kubectl(["drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=480s"]);
+
 /** Drains a node and uncordons it, as an upgrade of the cluster does. Throws if the drain does not end. */
 export async function drain(node: string): Promise<void> {
   try {
-    await kubectl(["drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=480s"]);
+    await evictAll(node);
   } finally {
     await kubectl(["uncordon", node]);
   }

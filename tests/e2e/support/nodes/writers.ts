@@ -39,6 +39,12 @@ export class Writers {
   readonly #pod = new ApplicationPod("writers", "nodes/writers.mjs");
   readonly #arrivals: Arrival[] = [];
   readonly #lastErrors: Record<string, string> = {};
+  readonly #sql: typeof sql;
+
+  /** @param onPrimary runs SQL as superuser. @default that of CloudNativePG */
+  constructor(onPrimary = sql) {
+    this.#sql = onPrimary;
+  }
 
   /** Deploys what the writers need, and starts them. */
   async deploy(): Promise<void> {
@@ -49,7 +55,7 @@ export class Writers {
 
   /** Needs a stack that was deployed after {@link configureWriters}. Resolves when every stream flows. */
   async start(): Promise<void> {
-    await sql(`set role nx_seller_operator;
+    await this.#sql(`set role nx_seller_operator;
       create table if not exists public.acknowledged (id bigint primary key);
       create or replace view public.acknowledged_documents as select id, id as number from public.acknowledged`);
     await this.#pod.start();

@@ -1,0 +1,69 @@
+/** The way to today's versions, as docs/versions.md describes it. */
+import { join } from "node:path";
+import { screenReporter } from "../../tools/launcher/terminal/report.ts";
+import { buildImages } from "../../tools/local/artifacts/artifacts.ts";
+import { newestImages } from "../../tools/local/images/newest.ts";
+import { readSpec } from "../../tools/local/node/spec.ts";
+import { importImages } from "../../tools/local/startup.ts";
+import { pidOf } from "../../tools/local/workers.ts";
+import { debezium, workerGet } from "./support/cdc.ts";
+import { eventually } from "./support/eventually.ts";
+import { exec, kubectl } from "./support/kubernetes.ts";
+import { launch } from "./support/launcher.ts";
+import { Writers } from "./support/nodes/writers.ts";
+import { primary, sql } from "./support/postgresql.ts";
+import { redisCli, redisPod } from "./support/redis.ts";
+import { session } from "./support/session.ts";
+import { configure, planned, pulumi } from "./support/stack.ts";
+
+const onPrimary = (statements: string) => sql(primary, statements);
+const choose = (store: keyof typeof newestImages) => configure(`images.${store}`, newestImages[store].reference);
+
+async function expectWhole(writers: Writers): Promise<void> {
+  expect(await writers.losses()).toEqual([]);
+  await eventually(() => launch(["status"]), { timeout: 180 });
+  expect(await planned()).toEqual([]);
+}
+
+beforeAll(async () => {
+  const node = readSpec(session().stateDir);
+  const report = screenReporter(join(session().checkout, ".state", "logs"));
+  const archives = await buildImages({ cacheDir: node.cacheDir, report }, Object.values(newestImages));
+  await importImages(report, pidOf(node), archives, "Importing the newest images");
+});
+
+describe("a running layer", () => {
+  const writers = new Writers(onPrimary);
+  beforeAll(() => writers.deploy());
+  afterAll(() => writers.remove());
+
+  test.each([
+    ["kafka", "Kafka version: 4.3.", () => kubectl(["logs", "nx-kafka-0", "--namespace=nx-broker"])],
+    ["debezium", '"version":"3.7.', () => workerGet("/connector-plugins")],
+    ["redis", "redis_version:8.", () => redisCli(redisPod(0), "info", "server")],
+  ] as const)("takes the newest %s, and loses no write or event", async (store, version, ask) => {
+    await choose(store);
+    await pulumi("up", "--yes", "--skip-preview");
+    expect(await ask()).toContain(version);
+    await expectWhole(writers);
+  });
+
+  test("has Debezium's errors in the file of its probes, also with Log4j 2", async () => {
+    const pod = { namespace: "nx-search", name: (await debezium()).metadata.name };
+    await onPrimary("select pg_terminate_backend(active_pid) from pg_replication_slots where slot_type = 'logical'");
+    const problems = await eventually(async () => (await exec(pod, ["cat", "/kafka/logs/problems.log"])) || false);
+    expect(problems).toContain(" ERROR ");
+    expect(problems).not.toContain(" INFO ");
+    expect(await writers.losses()).toEqual([]);
+  });
+});
+
+test("a new layer starts with all of them, on PostgreSQL 18", async () => {
+  await pulumi("destroy", "--run-program", "--yes", "--skip-preview");
+  await choose("postgresql");
+  const writers = new Writers(onPrimary);
+  await writers.deploy();
+  expect(await onPrimary("show server_version")).toMatch(/^18\./);
+  await expectWhole(writers);
+  await writers.remove();
+});

@@ -107,6 +107,19 @@ test("the application restores its own dump", () => {
   expect(as("reports", "insert into crm.leads default values returning id")).toBe("1");
 });
 
+test("the page's restore of an older dump gives today's rights, also after a client's removal", () => {
+  const [dump, restore] = blocksOf("docs/parameters-and-clients.md", "Dumps", "sh").join("").split("\n");
+  const own = `PGHOST=127.0.0.1 PGDATABASE=${database} PGUSER=${application} PGPASSWORD=${application}-first`;
+  const type = (line = "") => primary.run("sh", "-ec", `cd "$0"; export ${own}; ${line}`, primary.volume);
+  migrate("insert into crm.leads default values");
+  apply({ clients: { ...declared.clients, former: { postgresql: { write: ["crm"] } } } });
+  expect(type(dump)).toEqual(well);
+  migrate("truncate crm.leads");
+  apply(reports({ read: ["crm"] }));
+  expect(type(restore)).toEqual(well);
+  expect([as("reports", "table crm.leads"), rightsOn("crm.leads")]).toEqual(["1", read]);
+});
+
 test("a role that was dropped by hand comes back with its rights", () => {
   migrate("drop owned by reports; drop role reports", "postgres");
   apply(declared);

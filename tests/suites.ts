@@ -235,7 +235,13 @@ export const suites: readonly Suite[] = [
     stack: "local-production",
     startsEmpty: true,
     files: production("last-release", "stalled-flow"),
-    covers: ["components/debezium", "components/search", "components/monitoring", "docs/upgrade.md"],
+    covers: [
+      "components/debezium",
+      "components/search",
+      "components/monitoring",
+      "components/settings/images.ts",
+      "docs/upgrade.md",
+    ],
   },
   {
     name: "production-clients",

@@ -53,7 +53,7 @@ export async function backfill(): Promise<Measurement[]> {
   // After a checkpoint, the first change of each page logs all of it.
   await onPrimary("psql", "--command=checkpoint", `--command=vacuum (freeze) ${table}`);
   const measurements = [
-    throughput("backfill: Debezium into Kafka vs. pg_recvlogical", rate, 0.1, bare, "events/s"),
+    throughput("backfill: Debezium into Kafka vs. pg_recvlogical", rate, 0.2, bare, "events/s"),
     noneOf("backfill: events missing or repeated", Math.abs((await events()) - rows), rows),
     size("Debezium's peak memory", await peakMemory(), 1024),
     size("table and index", await number(`select pg_total_relation_size('${table}')`), 2048),

@@ -57,6 +57,15 @@ const addressOf = (namespace: string, service: string, port: number): Promise<st
 beforeAll(async () => {
   for (const [path, value] of Object.entries(settings)) await configure(path, value);
   await pulumi("up", "--yes", "--skip-preview", "--suppress-outputs");
+  // The update does not wait for PostgreSQL's watchdog.
+  await kubectl([
+    "wait",
+    "--for=condition=Available",
+    "--timeout=300s",
+    "deployments",
+    "--all",
+    "--namespace=nx-persistent",
+  ]);
   const shared = [{ configMapRef: { name: "shared-config" } }, { secretRef: { name: "nx-shared-secret" } }];
   await Promise.all([startPod(application, shared), startPod(stranger, [])]);
 });

@@ -1,4 +1,5 @@
 import { setCommand } from "../../settings/commands.ts";
+import { images as schema } from "../../settings/images.ts";
 import type { Settings } from "../../settings/index.ts";
 import { log } from "../../contract/messages.ts";
 import type { LiveClusters } from "./state.ts";
@@ -15,7 +16,9 @@ export async function withRunningImage(settings: Settings, clusters: LiveCluster
   // A mirror is a prefix.
   const runs = (image: string) => [...clusters.values()].some(({ spec }) => spec?.imageName?.endsWith(image));
   const kept = formerDefaults.find(runs);
-  if (kept === undefined || chosenImages.includes(setting)) return settings;
+  // A program may have changed the settings after reading them.
+  const isChosen = chosenImages.includes(setting) || images[setting] !== schema.parse({})[setting];
+  if (kept === undefined || isChosen) return settings;
   await log.warn(
     `PostgreSQL keeps ${kept}, which has a newer patch release. In an update that changes nothing else: ` +
       setCommand(`images.${setting}`, images[setting]),

@@ -3,6 +3,7 @@ import { cloudNativePgPostgresql } from "../../../tools/local/images/cloudnative
 import { tagImage } from "../../../tools/local/node/images.ts";
 import { pidOf } from "../../../tools/local/workers.ts";
 import { readSpec } from "../../../tools/local/node/spec.ts";
+import { ApplicationPod } from "../support/application-pod.ts";
 import { eventually } from "../support/eventually.ts";
 import { launch } from "../support/launcher.ts";
 import { allReady } from "../support/nodes/placement.ts";
@@ -13,6 +14,10 @@ import { session } from "../support/session.ts";
 import { configure, planned, pulumi, unset } from "../support/stack.ts";
 
 const writers = new Writers();
+const client = new ApplicationPod("reports", "client-rights.mjs", {
+  namespace: "nx-backend",
+  secret: "nx-client-reports",
+});
 const setting = "images.cloudNativePgPostgresql";
 /** The defaults of the two releases. */
 const former = "ghcr.io/cloudnative-pg/postgresql:17.11-standard-trixie";
@@ -23,17 +28,28 @@ beforeAll(async () => {
   await tagImage(pidOf(readSpec(session().stateDir)), cloudNativePgPostgresql.reference, former, newest);
   await unset(setting);
   await configureWriters();
+  await configure("postgresql.maxConnections", "150");
+  await configure("clients.reports.postgresql.read[0]", "public");
   await deployRelease("761942e8");
+  await client.start();
   await writers.start();
   await allReady();
 });
-afterAll(() => writers.remove());
+afterAll(() => Promise.all([writers.remove(), client.remove()]));
 
 test("one update brings it over, and a second preview shows no change", async () => {
   expect(await pulumi("up", "--yes", "--suppress-outputs")).toContain(`${setting} ${newest}`);
   expect(await images()).toEqual([former, former, former]);
   expect(await planned()).toEqual([]);
   await eventually(() => launch(["status"]), { timeout: 240 });
+});
+
+test("a client keeps its password and its rights", async () => {
+  const statements = ["select count(*) > 0 from public.acknowledged", "delete from public.acknowledged"];
+  expect(JSON.parse(await client.run(["sql", ...statements], { timeout: 120 }))).toEqual([
+    [true],
+    { refused: "permission denied for table acknowledged" },
+  ]);
 });
 
 test("the next update takes PostgreSQL's newest patch release", async () => {

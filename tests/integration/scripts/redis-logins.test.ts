@@ -1,4 +1,8 @@
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
+import { createAdapter } from "@socket.io/redis-adapter";
+import { Redis } from "ioredis";
+import { Server } from "socket.io";
+import { io } from "socket.io-client";
 import { sha256 } from "../../../components/passwords/digest.ts";
 import { clientPermissions } from "../../../components/redis/logins/logins.ts";
 import { RedisNodes } from "./redis-nodes.ts";
@@ -45,10 +49,35 @@ test.each([
   expect(await as("reports", ...command.split(" "))).toContain("NOPERM");
 });
 
-test("a client may subscribe to the pattern of socket.io's adapter, and to no wider one", async () => {
-  const subscribe = (pattern: string) => nodes.cli(0, "acl", "dryrun", "reports", "psubscribe", pattern);
-  expect(await subscribe("reports:#/#*")).toBe("OK");
-  expect(await subscribe("report*")).toContain("no permissions");
+test.each([
+  ["/", ["socket.io"]],
+  ["/admin", ["socket.io", "socket.io#/admin#"]],
+])("socket.io broadcasts between two servers in %s, with the prefixes %j", async (namespace, prefixes) => {
+  await nodes.cli(0, "acl", "setuser", "chat", "reset", "on", ">chat", ...clientPermissions(prefixes).split(" "));
+  const connections = [0, 1, 2, 3].map(
+    () => new Redis(nodes.port, nodes.address(0), { username: "chat", password: "chat" }),
+  );
+  const port = 25711;
+  const serve = (n: number) =>
+    new Server(port + n, { adapter: createAdapter(connections[n], connections[n + 2]) }).of(namespace);
+  const [first, second] = [serve(0), serve(1)];
+  const browser = io(`http://127.0.0.1:${port}${namespace}`, { forceNew: true });
+  browser.on("news", (acknowledge: (text: string) => void) => acknowledge("read"));
+  try {
+    await new Promise((resolve) => first.on("connection", resolve));
+    // Answered after the subscriptions.
+    await Promise.all(connections.map((each) => each.ping()));
+    expect(await second.timeout(60_000).emitWithAck("news")).toEqual(["read"]);
+  } finally {
+    browser.close();
+    await Promise.all([first.server.close(), second.server.close()]);
+    await Promise.all(connections.map((each) => each.quit()));
+    await nodes.cli(0, "acl", "deluser", "chat");
+  }
+});
+
+test("a client may subscribe to no wider pattern", async () => {
+  expect(await nodes.cli(0, "acl", "dryrun", "reports", "psubscribe", "report*")).toContain("no permissions");
 });
 
 test("the Job removes a login from the nodes that answer, and leaves one that a person has made", async () => {

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { rootCertificates } from "node:tls";
+import { log } from "../../../components/contract/messages.ts";
 import { checkCertificates, readCertificates } from "../../../components/operators/certificates.ts";
 import { withRunningImage } from "../../../components/postgresql/cloudnative-pg/running-image.ts";
 import { readSettings } from "../../../components/settings/index.ts";
@@ -39,11 +40,13 @@ test.each([
   ["until the stack names the newest", patch(11), patch(12), patch(12)],
   ["a mistyped one goes with its setting", patch(99), undefined, patch(12)],
 ])("PostgreSQL's image: %s", async (_, imageName, cloudNativePgPostgresql, expected) => {
+  const warn = jest.spyOn(log, "warn").mockResolvedValue();
   const clusters = new Map(imageName ? [["nx-postgresql", { spec: { imageName } }]] : []);
   const config = { "bana-data-layer:images": JSON.stringify({ cloudNativePgPostgresql }) };
   const settings = readSettings("bana-data-layer", config, { cluster: { context: "any" } });
   const { images } = await withRunningImage(settings, clusters);
   expect(images.cloudNativePgPostgresql).toBe(expected);
+  expect(warn).toHaveBeenCalledTimes(expected === patch(11) ? 1 : 0);
 });
 
 test.each(["existing", "install"])("a Strimzi that no table knows tells its versions of Kafka: %s", async (mode) => {

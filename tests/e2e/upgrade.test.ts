@@ -23,6 +23,12 @@ const client = new ApplicationPod("reports", "client-rights.mjs", {
   secret: "nx-client-reports",
 });
 
+async function declareClient(): Promise<void> {
+  const rights = ["postgresql.read[0]=sale", "redis.prefixes[0]=reports:", "kafka.write[0]=reports."];
+  const options = rights.map((right) => `--plaintext 'bana-data-layer:clients.reports.${right}'`);
+  if (hasClients) await user.type(`pulumi config set-all --path ${options.join(" ")}`);
+}
+
 /** With the passwords that its pod got before the upgrade. */
 async function expectClientsRights(): Promise<void> {
   const ask = async (...args: string[]): Promise<unknown> => JSON.parse(await client.run(args, { timeout: 120 }));
@@ -71,9 +77,7 @@ beforeAll(async () => {
   user = new User();
   await user.type(`git -C '${session().checkout}' archive ${released} | tar -x`, "npm ci");
   await user.createStack("local");
-  const rights = ["postgresql.read[0]=sale", "redis.prefixes[0]=reports:", "kafka.write[0]=reports."];
-  const options = rights.map((right) => `--plaintext 'bana-data-layer:clients.reports.${right}'`);
-  if (hasClients) await user.type(`pulumi config set-all --path ${options.join(" ")}`);
+  await declareClient();
   await up(session().cluster.context);
   await startApplication();
   if (!hasClients) return;
@@ -98,6 +102,8 @@ test(`a data layer of ${released} is updated under a running application, throug
 
   rmSync(user.folder, { recursive: true });
   await user.checkOutInstalled();
+  // The new checkout has a new Pulumi.local.yaml.
+  await declareClient();
   await addTunnel();
   await up("tunnel");
 

@@ -96,8 +96,10 @@ export function applyPlacement({ stores, pools }: Placement, type: string, objec
   if (kind === "Deployment" || kind === "Pooler") {
     const nodeSelector = nodeSelectorOf(object);
     const isReplicated = (object.spec?.replicas ?? object.spec?.instances ?? 1) > 1;
-    const hasNodes = pools.some((pool) => sameNodes(pool.nodeSelector, nodeSelector));
-    return isReplicated && hasNodes ? requiring(object, evenly) : object;
+    const own = pools.filter((pool) => sameNodes(pool.nodeSelector, nodeSelector));
+    // Otherwise both operators would stay on a pool's first node, however it grows.
+    const growing = own.some(({ elastic }) => elastic) && { minDomains: 2 };
+    return isReplicated && own.length > 0 ? requiring(object, { ...evenly, ...growing }) : object;
   }
   const isThis = (each: { readonly kind: string; readonly name: string }) =>
     each.kind === kind && each.name === object.metadata?.name;

@@ -30,7 +30,7 @@ jobs:
           node-version-file: .nvmrc
       - id: suites
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        run: node --print '"words=" + JSON.stringify(require("./tests/suites.ts").suites.map(({ name }) => "e2e " + name))' >> "$GITHUB_OUTPUT"
+        run: node --print '"words=" + JSON.stringify(require("./tests/suites.ts").runnableSuites().map(({ name }) => "e2e " + name))' >> "$GITHUB_OUTPUT"
 
   test:
     needs: runs

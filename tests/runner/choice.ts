@@ -1,6 +1,6 @@
 /** What the words after `npm test --` select. */
 import { UsageError } from "../../tools/launcher/terminal/usage-error.ts";
-import { policyTests, type Suite, suites } from "../suites.ts";
+import { policyTests, runnableSuites, type Suite, suites } from "../suites.ts";
 
 export const tiers = ["lint", "unit", "linters", "integration", "e2e"] as const;
 export type Tier = (typeof tiers)[number];
@@ -24,11 +24,11 @@ export function choiceOf(words: readonly string[], only?: string): Choice {
   if (only !== undefined && (only === "" || words.length < 2 || words[0] !== "e2e"))
     throw new UsageError(`-t chooses among end-to-end tests of some files: npm test -- e2e NAME... -t TEXT. ${help}`);
   if (words.length === 0) return { tiers, suites: suitesOf(["core"]) };
-  if (words.length === 1 && words[0] === full) return { tiers, suites };
+  if (words.length === 1 && words[0] === full) return { tiers, suites: runnableSuites() };
   const named = tiers.filter((tier) => words.includes(tier));
   const names = words.filter((word) => !tiers.some((tier) => tier === word));
   if (names.includes(full)) throw new UsageError(`"${full}" runs everything, and goes with no other word. ${help}`);
-  if (named.includes("e2e")) return { tiers: named, suites: names.length === 0 ? suites : suitesOf(names) };
+  if (named.includes("e2e")) return { tiers: named, suites: names.length === 0 ? runnableSuites() : suitesOf(names) };
   if (names.length === 0) return { tiers: named, suites: [] };
   throw new UsageError(`"${names.join(" ")}" is not a part of the tests: ${[full, ...tiers].join(", ")}. ${help}`);
 }
@@ -48,8 +48,11 @@ function suitesOf(words: readonly string[]): readonly Suite[] {
     const [files, names] = [candidates.map(baseOf).sort(), suites.map(({ name }) => name)];
     throw new UsageError(`${folder} has no "${unknown}": ${files.join(", ")}.\nSuites: ${names.join(", ")}. ${help}`);
   }
+  const runnable = runnableSuites().flatMap(({ files }) => files);
   const selected =
-    inProduction && parts.length === 0 ? candidates : parts.flatMap((part) => candidates.filter(matches(part)));
+    inProduction && parts.length === 0
+      ? candidates.filter((file) => runnable.includes(file))
+      : parts.flatMap((part) => candidates.filter(matches(part)));
   return suites
     .map((suite) => ({
       ...suite,

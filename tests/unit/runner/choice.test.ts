@@ -1,5 +1,5 @@
 import { choiceOf, tiers } from "../../runner/choice.ts";
-import { suites } from "../../suites.ts";
+import { runnableSuites, suites } from "../../suites.ts";
 
 /** The files that words select, by suite. */
 const selected = (...words: string[]) =>
@@ -11,9 +11,9 @@ test("without words: every tier, and the core suite", () => {
 });
 
 test("full runs everything, tiers can be combined, and e2e alone has all suites", () => {
-  expect(choiceOf(["full"])).toEqual({ tiers, suites });
+  expect(choiceOf(["full"])).toEqual({ tiers, suites: runnableSuites() });
   expect(choiceOf(["lint", "unit"])).toEqual({ tiers: ["lint", "unit"], suites: [] });
-  expect(choiceOf(["e2e"])).toEqual({ tiers: ["e2e"], suites });
+  expect(choiceOf(["e2e"])).toEqual({ tiers: ["e2e"], suites: runnableSuites() });
 });
 
 test.each(suites)("$name selects that suite, and nothing else", (suite) => {
@@ -51,7 +51,9 @@ test("parts of file names select files, each in its suite", () => {
 });
 
 test("production selects among the files of its folder, all or the named ones", () => {
-  const all = suites.flatMap(({ files }) => files).filter((file) => file.startsWith("production/"));
+  const all = runnableSuites()
+    .flatMap(({ files }) => files)
+    .filter((file) => file.startsWith("production/"));
   expect(Object.values(selected("e2e", "production")).flat()).toEqual(all);
   expect(selected("e2e", "production", "failover")).toEqual({
     "production-failover": ["production/postgresql-failover"],

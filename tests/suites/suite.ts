@@ -1,0 +1,32 @@
+export interface Suite {
+  /** For `npm test -- e2e NAME`. It is no part of a file's name, since such a word selects files. */
+  readonly name: string;
+  readonly stack: "local" | "local-production";
+  /** As `npm start -- --nodes`. @default 1 */
+  readonly nodes?: number;
+  /** Whether the tests start on an empty cluster. Otherwise the stack is up before the first one. @default false */
+  readonly startsEmpty?: boolean;
+  /** A variable without which the suite runs only if it is named. */
+  readonly needs?: string;
+  /** Files of `tests/e2e/`, in the order in which they run: those that do not undo their changes come last. */
+  readonly files: readonly string[];
+  /** Run the suite after a change in one of these folders or files. */
+  readonly covers: readonly string[];
+}
+
+/** Stands for all files of `policies/tests/e2e/`, which have their own jest configuration. */
+export const policyTests = "policies";
+
+export const ofClients = [
+  "components/clients.ts",
+  "components/kafka/statefulset/acls.sh",
+  "components/postgresql/reconcile",
+  "components/redis/logins",
+  "components/typesense/keys",
+];
+export const ofParameters = [
+  "components/kubernetes/trial.ts",
+  "components/trials.ts",
+  ...["parameters.ts", "trial.sh", "trial.sql", "trial.ts"].map((file) => `components/postgresql/${file}`),
+  "docs/parameters-and-clients.md",
+];

@@ -1,8 +1,8 @@
 /** Strimzi's images cannot be built from packages, so the user gives them: see CONTRIBUTING.md. */
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { resolve } from "node:path";
-import { importImage, missingImages } from "../../../../tools/local/node/images.ts";
+import { importImage } from "../../../../tools/local/node/images.ts";
 import { readSpec } from "../../../../tools/local/node/spec.ts";
 import { workersOf } from "../../../../tools/local/node/topology.ts";
 import { pidOf } from "../../../../tools/local/workers.ts";
@@ -10,16 +10,27 @@ import { mergeConfiguration } from "../configuration-file.ts";
 import { session } from "../session.ts";
 import { unset } from "../stack.ts";
 
+const images = {
+  "operator.tar": "quay.io/strimzi/operator:1.0.1",
+  "kafka.tar": "quay.io/strimzi/kafka:1.0.1-kafka-4.1.1",
+};
+
 /** Imports the images into the workers, and configures the stack to install the operator and run Kafka on it. */
 export async function chooseStrimzi(): Promise<void> {
   const folder = process.env["BANA_STRIMZI"];
   if (!folder) throw new Error("set BANA_STRIMZI to a folder with manifest.yaml, operator.tar and kafka.tar");
-  const images = [
-    { reference: "quay.io/strimzi/operator:1.0.1", archive: resolve(folder, "operator.tar") },
-    { reference: "quay.io/strimzi/kafka:1.0.1-kafka-4.1.1", archive: resolve(folder, "kafka.tar") },
-  ];
-  for (const pid of workersOf(readSpec(session().stateDir)).map(pidOf))
-    await Promise.all((await missingImages(pid, images)).map((image) => importImage(pid, image)));
+  const control = readSpec(session().stateDir);
+  // Of this machine's folders, all nodes see only the cache.
+  const copies = mkdtempSync(resolve(control.cacheDir, "strimzi-"));
+  try {
+    for (const [file, reference] of Object.entries(images)) {
+      const archive = resolve(copies, file);
+      copyFileSync(resolve(folder, file), archive);
+      await Promise.all(workersOf(control).map((worker) => importImage(pidOf(worker), { reference, archive })));
+    }
+  } finally {
+    rmSync(copies, { recursive: true });
+  }
   const manifest = resolve(folder, "manifest.yaml");
   const sha256 = createHash("sha256").update(readFileSync(manifest)).digest("hex");
   await unset("images.kafka");

@@ -52,9 +52,9 @@ export class LayerChecks {
 
   /** Registers the provider. Returns the options of the layer's parts, and `run`, to call when all of them are made. */
   connect(parent: pulumi.Resource) {
-    const { settings, cluster, observed = {}, placement, lostKafkaPods } = this.#args;
+    const { settings, cluster, observed = {}, placement, lostKafkaPods, tls } = this.#args;
     const { provider, state } = this.#ownership.connect(parent, this.#args);
-    const course = courseOfUpdate(settings, this.api, observed);
+    const course = courseOfUpdate(settings, this.api, observed, { mustRestart: tls?.renewal === "invalid" });
     const transformations = [placementRules(placement), skipWaitForKafka(lostKafkaPods), ...course];
     const passed = Promise.all([this.#plan.passed, this.#ownership.checked]);
     // Each part waits itself: with given namespaces, it may depend on no object.

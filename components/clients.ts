@@ -11,7 +11,7 @@ import type { LiveLayer } from "./ownership/live-layer.ts";
 import { declaredTimeouts } from "./postgresql/parameters.ts";
 import { PostgresqlReconcile, type PostgresqlReconcileArgs } from "./postgresql/reconcile/reconcile.ts";
 import { redisVariables, type Redis } from "./redis/redis.ts";
-import { merged } from "./shared-config.ts";
+import { caVariable, merged, type PublishedTls } from "./shared-config.ts";
 import { TypesenseKeys, type TypesenseKeysArgs } from "./typesense/keys/keys.ts";
 
 const secretOf = (client: string) => `nx-client-${client}`;
@@ -48,6 +48,7 @@ export async function findPublished(cluster: Pick<LiveLayer, "read">, clients: C
 /** The clients' logins in the stores that do not make them themselves, and the clients' Secrets. */
 export function createClients(
   layer: PostgresqlReconcileArgs &
+    PublishedTls &
     TypesenseKeysArgs & { kafka: KafkaStore; redis: Redis; published: readonly string[] },
   opts: pulumi.ComponentResourceOptions,
 ): void {
@@ -69,7 +70,7 @@ interface Logins extends pulumi.Resource {
 
 interface ClientSecretsArgs {
   readonly clients: ClientsSettings;
-  readonly layer: Readonly<Record<ReconciledStore, Store>> & { readonly kafka: KafkaStore };
+  readonly layer: Readonly<Record<ReconciledStore, Store>> & PublishedTls & { readonly kafka: KafkaStore };
   /** False for a store without clients. */
   readonly logins: Readonly<Record<ReconciledStore, Logins | false>>;
   /** The clients whose Secret exists already. */
@@ -117,8 +118,11 @@ class ClientSecrets extends pulumi.ComponentResource {
       const metadata = { name: secretOf(client), namespace, labels: commonLabels };
       new k8s.core.v1.Secret(
         metadata.name,
-        { metadata, type: "Opaque", stringData: merged(variables) },
-        { parent: this, dependsOn: published.includes(client) ? [] : used.flatMap(({ ready }) => ready) },
+        { metadata, type: "Opaque", stringData: merged([caVariable(layer.tls), ...variables]) },
+        {
+          parent: this,
+          dependsOn: [...layer.moved, ...(published.includes(client) ? [] : used.flatMap(({ ready }) => ready))],
+        },
       );
     }
     this.registerOutputs();

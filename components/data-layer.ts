@@ -11,6 +11,7 @@ import { createClients, storesToReconcile } from "./clients.ts";
 import type { Connection } from "./contract/connection.ts";
 import { Refusal } from "./contract/messages.ts";
 import type { CaptureStore, KafkaStore, PostgresqlStore, RedisStore, SearchStore } from "./contract/stores.ts";
+import { trustedCa } from "./contract/tls.ts";
 import { Debezium } from "./debezium/debezium.ts";
 import { exposeWithDomain } from "./kubernetes/dns-domain.ts";
 import { podAccounts } from "./kubernetes/pod-settings.ts";
@@ -22,6 +23,7 @@ import { Redis } from "./redis/redis.ts";
 import { Search } from "./search/search.ts";
 import { SharedConfig } from "./shared-config.ts";
 import { storeContext } from "./store/context.ts";
+import { Tls, TlsInForce } from "./tls/tls.ts";
 import { serverTrials } from "./trials.ts";
 import { Typesense } from "./typesense/typesense.ts";
 
@@ -61,14 +63,17 @@ export class DataLayer extends pulumi.ComponentResource {
     const { after, run: runChecks } = checks.connect(this);
     const { settings, manifests, observed = {}, publishedClients: published = [] } = args;
     const reconciled = storesToReconcile(settings, args.reconcilers);
-    const context = storeContext({ settings, api: checks.api, observed, reconciled });
 
     const namespaces = new Namespaces("namespaces", settings, after());
+    const { mode } = settings.tls;
+    const tls =
+      mode === "off" ? undefined : new Tls("tls", { ...args.tls, settings, api: checks.api }, after(namespaces));
+    const context = storeContext({ settings, api: checks.api, observed, reconciled, tls });
     const network = new Network("network", { ...context, namespaces: namespacesOf(settings) }, after(namespaces));
     // No pod starts before the network policies, or without its account.
     const base = [namespaces, ...network.policies, ...podAccounts(settings.pods, after(namespaces))];
     const operators = new Operators("operators", { ...context, manifests }, after(...base));
-    const afterTrials = after(...base, ...serverTrials(context, after(...base)));
+    const afterTrials = after(...base, ...(tls ? [tls] : []), ...serverTrials(context, after(...base)));
 
     this.postgresql = postgresqlStore({ ...context, network, operators }, args, afterTrials);
     this.kafka = kafkaStore({ ...context, network, operators }, afterTrials);
@@ -80,15 +85,20 @@ export class DataLayer extends pulumi.ComponentResource {
 
     const debezium = (this.debezium = new Debezium("nx-debezium", layer, afterTrials));
     const search = usesSearch(settings) ? [new Search("nx-search", { ...layer, debezium }, afterTrials)] : [];
-    createClients({ ...layer, readers: [debezium, ...search], published }, afterTrials);
+    // Applications learn of a new mode when all servers have it.
+    const moved = args.tls?.isStep ? Object.values(stores) : [];
+    if (tls) new TlsInForce("tls-in-force", tls, after(...Object.values(stores)));
+    createClients({ ...layer, readers: [debezium, ...search], published, moved }, afterTrials);
 
     const exposed = [...Object.values(stores), debezium];
     const monitoring = monitoringInUse(settings.monitoring);
     if (monitoring)
-      new Monitoring("monitoring", { settings, monitoring, stores: [...exposed, ...search] }, after(namespaces));
-    new SharedConfig("shared-config", stores, after(namespaces));
+      new Monitoring("monitoring", { settings, monitoring, tls, stores: [...exposed, ...search] }, after(namespaces));
+    new SharedConfig("shared-config", { stores, tls, moved }, after(namespaces));
     for (const store of exposed) exposeWithDomain(store, settings.cluster.domain);
-    this.connections = exposed.flatMap((store) => store.connections);
+    this.connections = exposed.flatMap((store) =>
+      store.connections.map((each) => (mode === "required" && store !== debezium ? { ...each, ca: trustedCa } : each)),
+    );
     runChecks(namespaces);
     this.registerOutputs();
   }

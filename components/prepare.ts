@@ -26,6 +26,7 @@ import { withApiServer } from "./preflight/api-server.ts";
 import { throwWithoutStack } from "./preflight/explained.ts";
 import { requirePulumi } from "./preflight/pulumi-version.ts";
 import { readSettings as parseSettings, type ServerName, type Settings } from "./settings/index.ts";
+import { planTls, type TlsPlan } from "./tls/plan.ts";
 
 export interface DataLayerArgs {
   readonly settings: Settings;
@@ -49,6 +50,8 @@ export interface DataLayerArgs {
   readonly publishedClients?: readonly string[];
   /** Which pods must be on different nodes. @default they only prefer it */
   readonly placement?: Placement;
+  /** What the update does about certificates. @default it keeps them */
+  readonly tls?: TlsPlan;
   /** Pods of Kafka on Strimzi whose nodes are away, for a warning. @default none */
   readonly lostKafkaPods?: string | undefined;
   /** The cluster that the layer's objects are compared with before any of them is registered. @default they are not compared */
@@ -108,7 +111,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
   for (const text of placement.warnings) await log.warn(text);
   // Before the first update has marked the cluster, the state has nothing that could differ from it.
   const observed = found.owner ? { ...objects, Cluster: [...postgresqlClusters.values()] } : {};
-  const reconcilers = await findReconcilers(found);
+  const [reconcilers, tls] = await Promise.all([findReconcilers(found), planTls(cluster, found, settings)]);
   kubeconfig ??= providerKubeconfig(context);
   return {
     settings: await withRunningImage(settings, postgresqlClusters),
@@ -122,6 +125,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
     reconcilers,
     publishedClients: await findPublished(found, settings.clients),
     placement,
+    tls,
     lostKafkaPods: usesStrimzi(settings) ? await readLostKafkaPods(cluster) : undefined,
     cluster,
   };

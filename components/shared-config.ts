@@ -2,15 +2,30 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ByStore } from "./settings/store-names.ts";
 import type { Store } from "./contract/stores.ts";
 import { configMap, opaqueSecret } from "./kubernetes/objects.ts";
+import type { LayerTls } from "./contract/tls.ts";
+
+export interface PublishedTls {
+  readonly tls?: Pick<LayerTls, "ca"> | undefined;
+  /** Created when the servers have a new `tls.mode`; empty if it stays. */
+  readonly moved: readonly pulumi.Resource[];
+}
+
+export const caVariable = (tls: PublishedTls["tls"]): Record<string, pulumi.Input<string>> =>
+  tls ? { APP_ENV_TLS_CA: tls.ca } : {};
 
 /** Connection variables of the backend services: `shared-config` and `nx-shared-secret` in `nx-backend`. */
 export class SharedConfig extends pulumi.ComponentResource {
-  constructor(name: string, stores: ByStore<Store>, opts?: pulumi.ComponentResourceOptions) {
+  constructor(
+    name: string,
+    { stores, tls, moved }: PublishedTls & { readonly stores: ByStore<Store> },
+    opts?: pulumi.ComponentResourceOptions,
+  ) {
     super("bana:data:SharedConfig", name, {}, opts);
     const own = { parent: this };
     const place = { namespace: "nx-backend" } as const;
     const variables = Object.values(stores).map(({ sharedVariables }) => sharedVariables);
-    configMap("shared-config", place, merged(variables.map(({ plain }) => plain)), own);
+    const data = merged([caVariable(tls), ...variables.map(({ plain }) => plain)]);
+    configMap("shared-config", place, data, { ...own, dependsOn: [...moved] });
     opaqueSecret("nx-shared-secret", place, merged(variables.map(({ secret }) => secret)), own);
     this.registerOutputs();
   }

@@ -25,6 +25,8 @@ export interface Connection extends Address {
     /** Name of the HTTP header that carries the password. */
     readonly header?: string;
   };
+  /** Where the CA's certificate is, in the same namespace. Set if the port requires TLS. */
+  readonly ca?: { readonly configMap: string; readonly key: string };
   /** A pod with the store's own client, as kubectl names it (`service/nx-redis`), and the container in it. */
   readonly client?: {
     readonly pod: string;

@@ -44,6 +44,8 @@ export interface PostgresqlStore extends Store {
 export interface KafkaStore extends Store {
   /** Comma-separated hosts with ports. */
   readonly bootstrapServers: string;
+  /** The same with TLS; undefined with `tls.mode: off`. At `required`, both are equal. */
+  readonly tlsBootstrapServers?: string | undefined;
   readonly saslMechanism: string;
   /** Login that all backend services share. */
   readonly application: Credential;

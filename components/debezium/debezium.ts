@@ -16,6 +16,7 @@ import { debezium } from "./endpoint.ts";
 import {
   connector,
   connectorConfig,
+  connectorTls,
   databaseSecret,
   job,
   registrationPod,
@@ -37,7 +38,7 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
 
   constructor(name: string, args: DebeziumArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Debezium", name, {}, opts);
-    const { pools, kafka } = args;
+    const { pools, kafka, tls } = args;
     const settings = args.settings.debezium;
     const image = args.image("debezium");
     const kafkaUser = kafka.user(captureUser);
@@ -46,7 +47,13 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
     const metadata = metadataOf(debezium.name, debezium);
 
     const { role, prepared } = new ChangeDataCapture(`${name}-capture`, args, own);
-    const login = opaqueSecret(databaseSecret, debezium, { username: role.username, password: role.password }, own);
+    const sslmode = tls ? "verify-full" : "prefer";
+    const login = opaqueSecret(
+      databaseSecret,
+      debezium,
+      { username: role.username, password: role.password, sslmode },
+      own,
+    );
 
     const { "connect-distributed.properties": template, ...others } = readFiles(import.meta.dirname, [
       "connect-distributed.properties",
@@ -63,9 +70,11 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
       ...others,
       "connect-distributed.properties": workerProperties(template, settings, kafka),
     };
-    const registered = {
-      "connector.json": `${JSON.stringify(connectorConfig(settings, args.postgresql, usesSearch(args.settings)), undefined, 2)}\n`,
+    const declared = {
+      ...connectorConfig(settings, args.postgresql, usesSearch(args.settings)),
+      ...(tls && connectorTls),
     };
+    const registered = { "connector.json": `${JSON.stringify(declared, undefined, 2)}\n` };
     // After the Job, so that it never names tables which the database has refused: the next preview compares with it.
     const afterJob = { ...own, dependsOn: [prepared] };
     const config = configMap(debezium.name, debezium, { ...workerFiles, ...registered }, afterJob);
@@ -84,8 +93,8 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
           // lost node, and start none.
           strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 0, maxUnavailable: "100%" } },
           progressDeadlineSeconds: 1800,
-          template: restrictedPod(
-            workerPod({
+          template: restrictedPod({
+            ...workerPod({
               settings,
               image,
               pool: pools.stateful,
@@ -93,7 +102,9 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
               postgresql: args.postgresql,
               checksums: { files: checksum(workerFiles), "cdc-user": role.checksum, "kafka-user": kafkaUser.checksum },
             }),
-          ),
+            // From `offered` on, so that the step to `required` cuts nothing off.
+            tls: tls && {},
+          }),
         },
       },
       {

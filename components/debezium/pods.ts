@@ -12,6 +12,8 @@ import {
   type JobPodArgs,
   type PodArgs,
 } from "../kubernetes/pod.ts";
+import { tlsFiles } from "../contract/tls.ts";
+import { asProperties, truststore } from "../kafka/properties.ts";
 import { capture } from "./capture/pods.ts";
 import { debezium, registration } from "./endpoint.ts";
 
@@ -39,11 +41,18 @@ const secret = (folder: string, key: string) => `\${secret:${folder}:${key}}`;
 export const workerProperties = (
   template: string,
   settings: DebeziumSettings,
-  { bootstrapServers, saslMechanism }: Pick<KafkaStore, "bootstrapServers" | "saslMechanism">,
+  {
+    bootstrapServers,
+    tlsBootstrapServers,
+    saslMechanism,
+  }: Pick<KafkaStore, "bootstrapServers" | "tlsBootstrapServers" | "saslMechanism">,
 ): string => {
   const { requestBytes, producerBytes } = captureMemory(settings);
-  return fill(template, {
-    bootstrapServers,
+  const clients = tlsBootstrapServers ? ["", "admin.", "producer.", "consumer."] : [];
+  const trust = clients.map((prefix) => asProperties(truststore).replace(/^(?=.)/gm, prefix));
+  return fill([template, ...trust].join(""), {
+    bootstrapServers: tlsBootstrapServers ?? bootstrapServers,
+    protocol: tlsBootstrapServers ? "SASL_SSL" : "SASL_PLAINTEXT",
     compression: settings.compression,
     credentials,
     login: secret(kafka, "sasl.jaas.config"),
@@ -74,6 +83,12 @@ const skipBadEvents = {
   "producer.override.max.block.ms": "9223372036854775807",
   "producer.override.delivery.timeout.ms": "2147483647",
 };
+
+/**
+ * What TLS adds to the connector's configuration. The mode comes with the worker's Secret: on the way to `off`, a new worker must become
+ * ready with the configuration that is still registered.
+ */
+export const connectorTls = { "database.sslmode": secret(database, "sslmode"), "database.sslrootcert": tlsFiles.ca };
 
 /** The connector's configuration. Kafka Connect accepts only strings. */
 export const connectorConfig = (

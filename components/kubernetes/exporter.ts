@@ -20,6 +20,7 @@ export interface ExporterArgs extends Pick<InitContainerArgs, "args" | "env" | "
   readonly endpoint: MetricsEndpoint;
   readonly settings: Omit<ExporterSettings, "passwordVersion">;
   readonly checksums?: PodArgs["checksums"];
+  readonly tls?: PodArgs["tls"];
   /** Volumes by mount path. */
   readonly volumes?: Readonly<Record<string, PodArgs["volumes"][string]>>;
 }
@@ -32,7 +33,7 @@ const uid = 65534;
  * exporter that does not start would keep them from being ready.
  */
 export function exporterPod(args: ExporterArgs): k8s.types.input.core.v1.PodTemplateSpec {
-  const { endpoint, settings, checksums = {}, volumes = {}, ...container } = args;
+  const { endpoint, settings, checksums = {}, volumes = {}, tls, ...container } = args;
   const tcpCheck = { tcpSocket: { port: portName(endpoint, "metrics") } };
   const named = Object.entries(volumes).map(([path, volume], index) => ({
     name: `files-${index}`,
@@ -47,6 +48,7 @@ export function exporterPod(args: ExporterArgs): k8s.types.input.core.v1.PodTemp
     uid,
     gracePeriod: 5,
     volumes: Object.fromEntries(named.map(({ name, volume }) => [name, volume])),
+    tls,
     initContainers: [],
     container: {
       ...container,

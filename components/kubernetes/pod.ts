@@ -2,6 +2,7 @@ import type * as k8s from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { NodePool, ResourceSettings } from "../settings/index.ts";
 import { commonLabels } from "../contract/names.ts";
+import { tlsFolder, trustedCa, type PodTls } from "../contract/tls.ts";
 
 type Container = k8s.types.input.core.v1.Container;
 type Probe = k8s.types.input.core.v1.Probe;
@@ -53,6 +54,8 @@ interface BasePodArgs {
   /** Share one process namespace, in which PID 1 is the pause container. @default false */
   readonly shareProcessNamespace?: boolean;
   readonly volumes: Readonly<Record<string, Volume>>;
+  /** @default no certificates */
+  readonly tls?: PodTls | undefined;
   readonly initContainers: readonly InitContainerArgs[];
 }
 
@@ -112,7 +115,14 @@ function environmentVariable(name: string, value: EnvironmentValue): k8s.types.i
   return { name, valueFrom: { secretKeyRef: { name: value.secret, key: value.key } } };
 }
 
-function container(args: InitContainerArgs, volumes: PodArgs["volumes"]): Container {
+const volumesOf = ({ volumes, tls }: BasePodArgs): PodArgs["volumes"] =>
+  tls ? { ...volumes, tls: tls.secret ? secretFiles(tls.secret) : configFiles(trustedCa.configMap) } : volumes;
+
+function container(given: InitContainerArgs, pod: BasePodArgs): Container {
+  const [volumes, { tls }] = [volumesOf(pod), pod];
+  const args = tls
+    ? { ...given, env: { ...given.env, ...tls.env }, mounts: { ...given.mounts, tls: tlsFolder } }
+    : given;
   const readOnly = (volume: string) =>
     volumes[volume]?.secret !== undefined || volumes[volume]?.configMap !== undefined;
   return {
@@ -120,7 +130,10 @@ function container(args: InitContainerArgs, volumes: PodArgs["volumes"]): Contai
     image: args.image,
     ...(args.command && { command: [...args.command] }),
     ...(args.args && { args: [...args.args] }),
-    ...(args.env && { env: Object.entries(args.env).map(([name, value]) => environmentVariable(name, value)) }),
+    ...(args.env &&
+      Object.keys(args.env).length > 0 && {
+        env: Object.entries(args.env).map(([name, value]) => environmentVariable(name, value)),
+      }),
     resources: args.resources,
     // Why a container failed is then in the pod's status, which `npm run status` prints.
     terminationMessagePolicy: "FallbackToLogsOnError",
@@ -149,9 +162,10 @@ function basePod(args: BasePodArgs) {
   return {
     metadata: {
       labels: { ...commonLabels, ...args.labels },
-      annotations: Object.fromEntries(
-        Object.entries(args.checksums).map(([name, value]) => [`checksum/${name}`, value]),
-      ),
+      annotations: {
+        ...Object.fromEntries(Object.entries(args.checksums).map(([name, value]) => [`checksum/${name}`, value])),
+        ...args.tls?.annotations,
+      },
     },
     spec: {
       ...(serviceAccount !== undefined && { serviceAccountName: serviceAccount }),
@@ -170,9 +184,9 @@ function basePod(args: BasePodArgs) {
       ...(Object.keys(pool.nodeSelector).length > 0 && { nodeSelector: pool.nodeSelector }),
       ...(pool.tolerations.length > 0 && { tolerations: pool.tolerations }),
       ...(args.initContainers.length > 0 && {
-        initContainers: args.initContainers.map((init) => container(init, args.volumes)),
+        initContainers: args.initContainers.map((init) => container(init, args)),
       }),
-      volumes: Object.entries(args.volumes).map(([name, source]) => ({ name, ...source })),
+      volumes: Object.entries(volumesOf(args)).map(([name, source]) => ({ name, ...source })),
     },
   };
 }
@@ -190,7 +204,7 @@ export function restrictedPod(args: PodArgs): PodTemplateSpec {
         initContainers: [
           ...(spec.initContainers ?? []),
           ...sidecars.map((sidecar) => ({
-            ...container(sidecar, args.volumes),
+            ...container(sidecar, args),
             restartPolicy: "Always",
             ...probes(sidecar),
           })),
@@ -204,7 +218,7 @@ export function restrictedPod(args: PodArgs): PodTemplateSpec {
       })),
       containers: [
         {
-          ...container(main, args.volumes),
+          ...container(main, args),
           ports: Object.entries(main.ports).map(([name, containerPort]) => ({
             name,
             containerPort,
@@ -226,7 +240,7 @@ export function restrictedJobPod(args: JobPodArgs): PodTemplateSpec {
     spec: {
       ...spec,
       restartPolicy: args.keepFailed === true ? "Never" : "OnFailure",
-      containers: [container(args.container, args.volumes)],
+      containers: [container(args.container, args)],
     },
   };
 }

@@ -7,6 +7,7 @@ import type { MonitoringInUse, Settings } from "../settings/index.ts";
 import { commonLabels } from "../contract/names.ts";
 import { readFiles } from "../kubernetes/config-files.ts";
 import { database } from "../postgresql/cloudnative-pg/endpoints.ts";
+import type { LayerTls } from "../contract/tls.ts";
 import { rulesOf } from "./alerts/rules.ts";
 import { targets, type Target } from "./targets.ts";
 
@@ -20,17 +21,22 @@ const dashboards = path.join(import.meta.dirname, "dashboards");
 export interface MonitoringArgs {
   readonly settings: Settings;
   readonly monitoring: MonitoringInUse;
+  readonly tls?: Pick<LayerTls, "expires"> | undefined;
   /** What the alerts watch. They come last: a store that is being installed is not down. */
   readonly stores: readonly pulumi.Resource[];
 }
 
 /** Tells Prometheus what to read, and when to call somebody; gives Grafana its dashboards. */
 export class Monitoring extends pulumi.ComponentResource {
-  constructor(name: string, { settings, monitoring, stores }: MonitoringArgs, opts?: pulumi.ComponentResourceOptions) {
+  constructor(
+    name: string,
+    { settings, monitoring, tls, stores }: MonitoringArgs,
+    opts?: pulumi.ComponentResourceOptions,
+  ) {
     super("bana:data:Monitoring", name, {}, opts);
     const own = { parent: this };
     const afterStores = { ...own, dependsOn: [...stores] };
-    const rules = rulesOf(settings);
+    const rules = pulumi.output(tls?.expires).apply((expires) => rulesOf(settings, expires));
     const labels = { ...monitoring.labels, ...commonLabels };
     if (monitoring.discovery !== "annotations") {
       for (const target of targets(settings)) podMonitor(target, labels, own);
@@ -41,7 +47,7 @@ export class Monitoring extends pulumi.ComponentResource {
       );
     } else {
       for (const target of targets(settings)) annotatedService(withoutUnused(target, settings), own);
-      const data = { "nx-alerts.yaml": stringify(rules, { lineWidth: 0 }) };
+      const data = { "nx-alerts.yaml": rules.apply((known) => stringify(known, { lineWidth: 0 })) };
       new k8s.core.v1.ConfigMap("nx-alerts", { metadata: { name: "nx-alerts", namespace, labels }, data }, afterStores);
     }
     for (const file of readdirSync(dashboards).filter((each) => each.endsWith(".json"))) {

@@ -10,6 +10,7 @@ import { redisExporter } from "../redis/endpoint.ts";
 import { searchWorkers } from "../search/endpoint.ts";
 import { typesense, typesenseExporter, urlOf } from "../typesense/endpoint.ts";
 import { ofAllStores } from "../settings/store-names.ts";
+import type { TlsMode } from "../settings/tls.ts";
 
 /** What Prometheus reads. */
 export interface Target {
@@ -26,7 +27,7 @@ export interface Target {
 /** Settings that decide what there is to read. */
 export type TargetSettings = Parameters<typeof installsCertManager>[0] &
   Parameters<typeof installsStrimzi>[0] &
-  Parameters<typeof usesSearch>[0];
+  Parameters<typeof usesSearch>[0] & { readonly tls: { readonly mode: TlsMode } };
 
 const postgresql = (settings: TargetSettings): readonly Target[] =>
   usesCloudNativePg(settings)
@@ -57,13 +58,13 @@ const operators = (settings: TargetSettings): readonly Target[] => [
     : []),
 ];
 
-const typesenseHealth: Target = {
+const typesenseHealth = (mode: TlsMode): Target => ({
   name: "typesense-exporter",
   endpoint: typesenseExporter,
   of: "Typesense's health",
   path: "/probe",
-  params: { module: "typesense", target: `${urlOf(typesense.host)}/health` },
-};
+  params: { module: "typesense", target: `${urlOf(typesense.host, mode)}/health` },
+});
 
 /** Everything that Prometheus reads with these settings. */
 export const targets = (settings: TargetSettings): readonly Target[] => [
@@ -71,7 +72,7 @@ export const targets = (settings: TargetSettings): readonly Target[] => [
     postgresql: postgresql(settings),
     redis: [{ name: "redis-exporter", endpoint: redisExporter, of: "Redis' nodes" }],
     kafka: kafka(settings),
-    typesense: [typesenseHealth],
+    typesense: [typesenseHealth(settings.tls.mode)],
   }),
   ...(usesSearch(settings) ? [{ name: "search-worker", endpoint: searchWorkers, of: "the search workers" }] : []),
   ...operators(settings),

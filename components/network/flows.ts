@@ -9,6 +9,8 @@ import { installsCertManager } from "../operators/installed.ts";
 import { poolers, primary as primaryOfCluster } from "../postgresql/cloudnative-pg/endpoints.ts";
 import { primary as primaryServer } from "../postgresql/statefulset/endpoints.ts";
 import { pgbouncer } from "../postgresql/statefulset/pooler/endpoint.ts";
+import { endpointAt } from "../contract/tls.ts";
+import type { TlsMode } from "../settings/tls.ts";
 import { internet } from "./addresses.ts";
 import { kafkaFlows, redisFlows, searchFlows } from "./authenticated-flows.ts";
 import { redisBackupFlows, typesenseBackupFlows } from "./backup-flows.ts";
@@ -16,7 +18,7 @@ import { certManagerFlows } from "./cert-manager-flows.ts";
 import { clientFlows, reconcilerFlows, type ClientEnds } from "./client-flows.ts";
 import { backendToInstances, cloudNativePgFlows, type CloudNativePgFlowSettings } from "./cloudnative-pg-flows.ts";
 import { objectStore, storeAccess } from "./ends.ts";
-import type { Applications, Flow } from "./flow.ts";
+import { isOurs, type Applications, type Flow } from "./flow.ts";
 import { specifiedSearchFlows } from "./search-flows.ts";
 import { searchWorkerFlows } from "./search-worker-flows.ts";
 import { monitoringFlows, type MonitoringFlowSettings } from "./monitoring-flows.ts";
@@ -41,6 +43,7 @@ export interface FlowSettings extends Omit<CloudNativePgFlowSettings, "objectSto
   readonly debezium: Pick<Settings["debezium"], "workers">;
   readonly search: Pick<Settings["search"], "collections">;
   readonly redis: BacksUp;
+  readonly tls: Pick<Settings["tls"], "mode">;
   readonly clients: Settings["clients"];
   readonly monitoring: MonitoringFlowSettings["monitoring"];
 }
@@ -60,7 +63,7 @@ export function flows(settings: FlowSettings, reconciled: readonly ReconciledSto
     poolers: onOperator ? only(poolers, "pgbouncer") : pgbouncer,
     brokers: settings.kafka.implementation === "strimzi" ? brokers : only(kafka, "client"),
   };
-  return [
+  const all: readonly Flow[] = [
     ...postgresqlFlows(settings),
     {
       from: captureInit,
@@ -89,6 +92,13 @@ export function flows(settings: FlowSettings, reconciled: readonly ReconciledSto
       reason: "These services store files in an object store outside the cluster.",
     },
   ];
+  return all.map((flow) => withTlsPorts(settings.tls.mode, flow));
+}
+
+/** A store's own pods keep both ports: during a step, some of them have the former mode. */
+function withTlsPorts(mode: TlsMode, flow: Flow): Flow {
+  if (mode === "off" || !isOurs(flow.to)) return flow;
+  return { ...flow, to: endpointAt(flow.from === flow.to ? "offered" : mode, flow.to) } as Flow;
 }
 
 const isSpecified = ({ cluster }: FlowSettings) => cluster.clientPorts === "specified";

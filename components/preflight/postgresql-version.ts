@@ -68,5 +68,7 @@ export async function checkPostgresqlVersion(
     ];
   }
   if (running.length > 0 || major === supported) return [];
-  return [warning(`${title}. This program is made for PostgreSQL ${supported}, and tested with no other`)];
+  return [
+    warning(`${title}. This program is made for PostgreSQL ${supported}; docs/versions.md says what else has run`),
+  ];
 }

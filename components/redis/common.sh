@@ -1,5 +1,5 @@
 # Shared by the scripts of a node and of the init Job; sourced, never executed.
-# Expects PORT, and CREDENTIALS: the mounted Secret.
+# Expects PORT, and CREDENTIALS: the mounted Secret. With TLS on that port, also TLS_CA, the file of its CA, and BUS_PORT.
 # shellcheck shell=sh
 
 # As process 1 a shell ignores SIGTERM unless it traps it, and the pod would take its whole grace period to stop.
@@ -38,7 +38,7 @@ exec_client() {
   seconds=$1 REDISCLI_AUTH=$(content "$2")
   export REDISCLI_AUTH
   shift 2
-  set -- redis-cli -p "$PORT" "$@"
+  set -- redis-cli -p "$PORT" ${TLS_CA:+--tls --cacert "$TLS_CA"} "$@"
   [ -z "$seconds" ] || set -- timeout "$seconds" "$@"
   exec "$@"
 }

@@ -3,6 +3,8 @@ import type * as pulumi from "@pulumi/pulumi";
 import { exporterPod, type ExporterSettings } from "../kubernetes/exporter.ts";
 import { disruptionBudget, metadataOf } from "../kubernetes/objects.ts";
 import { CredentialSecret } from "../passwords/credential-secret.ts";
+import type { TlsMode } from "../settings/tls.ts";
+import { portAt, tlsFiles, whenRequired } from "../contract/tls.ts";
 import { redis, redisExporter } from "./endpoint.ts";
 
 const name = redisExporter.pods["app.kubernetes.io/name"];
@@ -13,6 +15,7 @@ export const metricsPermissions = "+info +cluster|info +slowlog|len +latency|lat
 export interface RedisExporterArgs {
   readonly settings: ExporterSettings;
   readonly image: string;
+  readonly tlsMode: TlsMode;
 }
 
 /** The exporters' login. Nodes learn it from their own Secret, without a restart: see ready.sh. */
@@ -28,21 +31,23 @@ export class MetricsLogin extends CredentialSecret {
 
 /** An exporter for each node: `nx-redis-exporter-2` has the metrics of `nx-redis-2`. */
 export function redisExporters(
-  { settings, image }: RedisExporterArgs,
+  { settings, image, tlsMode }: RedisExporterArgs,
   nodes: number,
   login: MetricsLogin,
   opts: pulumi.CustomResourceOptions,
 ): void {
   const { namespace, pods } = redisExporter;
   const host = `${redis.name}-$(ORDINAL).${redis.headless}.${namespace}.svc.cluster.local`;
+  const tls = whenRequired(tlsMode, { REDIS_EXPORTER_TLS_CA_CERT_FILE: tlsFiles.ca });
   const template = exporterPod({
     endpoint: redisExporter,
     settings,
     image,
+    tls,
     checksums: { login: login.checksum },
     env: {
       ORDINAL: { field: "metadata.labels['apps.kubernetes.io/pod-index']" },
-      REDIS_ADDR: `redis://${host}:${redis.ports.redis}`,
+      REDIS_ADDR: `${tls ? "rediss" : "redis"}://${host}:${portAt(tlsMode, redis.port)}`,
       REDIS_USER: { secret: login.secretName, key: "username" },
       REDIS_PASSWORD: { secret: login.secretName, key: "password" },
       REDIS_EXPORTER_CONFIG_COMMAND: "-",

@@ -4,7 +4,10 @@ import { serviceHost } from "../contract/names.ts";
 import type { Files } from "../kubernetes/config-files.ts";
 import { configFiles, inMemory, literal, secretFiles, type JobPodArgs, type PodArgs } from "../kubernetes/pod.ts";
 import { podHosts } from "../kubernetes/stateful-set.ts";
+import { endpointAt } from "../contract/tls.ts";
+import type { TlsMode } from "../settings/tls.ts";
 import { podCount, redis, redisInit } from "./endpoint.ts";
+import { scriptsTls, tlsOptions } from "./tls.ts";
 
 export const initName = redisInit.pods["app.kubernetes.io/name"];
 
@@ -18,8 +21,8 @@ export const nodeHosts = (settings: RedisSettings): string[] =>
   podHosts(redis.name, redis.headless, redis.namespace, podCount(settings));
 
 /** Seed addresses for clients. */
-export const nodeAddresses = (settings: RedisSettings): string[] =>
-  nodeHosts(settings).map((node) => `${node}:${redis.port}`);
+export const nodeAddresses = (settings: RedisSettings, port = redis.port): string[] =>
+  nodeHosts(settings).map((node) => `${node}:${port}`);
 
 /** The declared cluster in the files that cluster.sh reads. Running nodes reread them: an added node restarts no other. */
 export const declaration = (settings: RedisSettings): Files => ({
@@ -42,9 +45,11 @@ const specified = ({ maxmemory }: RedisSettings) => ({
 });
 
 /** Departures from the specification; docs/departures.md gives the reasons. Kubernetes expands `$(NAME)`. */
-const departures = {
+const departures = (tlsMode: TlsMode) => ({
   dir: data,
-  port: redis.port,
+  // An argument would override tls.conf.
+  ...(tlsMode !== "required" && { port: redis.port }),
+  ...(tlsMode !== "off" && tlsOptions),
   save: "",
   "cluster-require-full-coverage": "no",
   // A replica that Redis moves to another master could be elected before it has any of its keys.
@@ -55,7 +60,7 @@ const departures = {
   // Tells the init Job which pods share a node or a zone: a setting of free text that `CONFIG GET` returns. Syslog is
   // off. Kubernetes 1.35 and later give each pod its node's zone as a label.
   "syslog-ident": "$(ZONE)/$(NODE_NAME)",
-};
+});
 
 /** A file that running nodes follow, and no argument: the setting is needed while pods are lost, when no other may restart. */
 export const durability = ({ minReplicasToWrite }: RedisSettings): Files => ({
@@ -66,8 +71,8 @@ export const durability = ({ minReplicasToWrite }: RedisSettings): Files => ({
 export const declaredArguments = ({ config }: RedisSettings): string[] => options(config).map(literal);
 
 /** Arguments of redis-server, without the password. The last value of an option counts. */
-export const serverArguments = (settings: RedisSettings): string[] => [
-  ...options({ ...specified(settings), ...departures }),
+export const serverArguments = (settings: RedisSettings, tlsMode: TlsMode = "off"): string[] => [
+  ...options({ ...specified(settings), ...departures(tlsMode) }),
   ...declaredArguments(settings),
 ];
 
@@ -97,11 +102,13 @@ export interface NodePodArgs {
   readonly settings: RedisSettings;
   readonly image: string;
   readonly pool: NodePool;
+  /** @default off */
+  readonly tlsMode?: TlsMode;
   readonly checksums: PodArgs["checksums"];
 }
 
 /** The pod of one node. A new password does not restart it: ready.sh applies it to the running server. */
-export function nodePod({ settings, image, pool, checksums }: NodePodArgs): PodArgs {
+export function nodePod({ settings, image, pool, checksums, tlsMode = "off" }: NodePodArgs): PodArgs {
   return {
     labels: redis.pods,
     checksums,
@@ -118,7 +125,7 @@ export function nodePod({ settings, image, pool, checksums }: NodePodArgs): PodA
       name: "redis",
       image,
       command: shell("start.sh"),
-      args: serverArguments(settings),
+      args: serverArguments(settings, tlsMode),
       env: {
         ...environment,
         DATA: data,
@@ -130,7 +137,7 @@ export function nodePod({ settings, image, pool, checksums }: NodePodArgs): PodA
       },
       mounts: { data, scripts, credentials, run },
       resources: settings.resources,
-      ports: redis.ports,
+      ports: endpointAt(tlsMode, redis).ports,
       // One hour: loading a large append-only file takes long, and counts as alive.
       startupProbe: probe("alive.sh", 1, 5, 3600),
       readinessProbe: probe("ready.sh", 10, 15, 2),
@@ -149,7 +156,15 @@ export interface RedisJobArgs extends Omit<NodePodArgs, "settings"> {
 }
 
 /** The pod of a Job that works on the nodes. */
-export function jobPod({ image, pool, checksums, name, scriptsName = redis.name, env }: RedisJobArgs): JobPodArgs {
+export function jobPod({
+  image,
+  pool,
+  checksums,
+  name,
+  scriptsName = redis.name,
+  env,
+  tlsMode = "off",
+}: RedisJobArgs): JobPodArgs {
   return {
     labels: redisInit.pods,
     checksums,
@@ -157,6 +172,7 @@ export function jobPod({ image, pool, checksums, name, scriptsName = redis.name,
     uid: redis.uid,
     gracePeriod: 30,
     volumes: { ...volumes, scripts: configFiles(scriptsName) },
+    tls: scriptsTls(tlsMode),
     initContainers: [],
     container: {
       name,

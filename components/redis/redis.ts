@@ -12,11 +12,13 @@ import { statefulSet } from "../kubernetes/stateful-set.ts";
 import { ClientLogin } from "../passwords/client-login.ts";
 import { generatedPassword } from "../passwords/generated-password.ts";
 import { backupDestination, type BackupContext } from "../store/context.ts";
+import { endpointAt, portAt, tlsPort } from "../contract/tls.ts";
 import { RedisBackups } from "./backup/redis-backups.ts";
 import { podCount, redis } from "./endpoint.ts";
 import { MetricsLogin, metricsPermissions, redisExporters } from "./exporter.ts";
 import { clientPermissions, loginsFile, loginsJob } from "./logins/logins.ts";
 import { clusterCheck, declaration, durability, initName, jobPod, nodeAddresses, nodePod } from "./pods.ts";
+import { busFile, scriptsTls, switchingBus } from "./tls.ts";
 
 /**
  * Scripts are in folders by who runs them: a `node`, the init `job`, or an `admin`. All three carry out the same `plan`, a node when
@@ -42,14 +44,16 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
 
   constructor(name: string, args: BackupContext, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Redis", name, {}, opts);
-    const { pools, volumeClaims } = args;
+    const { pools, volumeClaims, tls } = args;
+    const tlsMode = args.settings.tls.mode;
     const settings = args.settings.redis;
     const image = args.image("redis");
     const backups = backupDestination(args);
-    const exporter = args.exporters && { settings: args.exporters, image: args.image("redisExporter") };
+    const exporter = args.exporters && { settings: args.exporters, image: args.image("redisExporter"), tlsMode };
     const own = { parent: this };
-    const { namespace, host, port } = redis;
-    this.nodes = nodeAddresses(settings);
+    const { namespace, host } = redis;
+    const port = portAt(tlsMode, redis.port);
+    this.nodes = nodeAddresses(settings, port);
 
     const password = generatedPassword(redis.name, settings.passwordVersion, own);
     const metrics = exporter && new MetricsLogin(exporter, own);
@@ -65,7 +69,7 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
       password: password.value,
       host,
       port: String(port),
-      uri: pulumi.interpolate`redis://default:${inUri(password.value)}@${host}:${port}`,
+      uri: pulumi.interpolate`${tlsMode === "required" ? "rediss" : "redis"}://default:${inUri(password.value)}@${host}:${port}`,
       ...(logins.length > 0 && { logins: loginsFile(logins) }),
     };
     const secret = opaqueSecret(redis.secret, redis, login, own);
@@ -80,20 +84,32 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
     const jobScripts = { ...common, ...plan, ...read("job", "cluster-init.sh"), ...declaration(settings) };
     const others = {
       ...durability(settings),
+      ...busFile(tlsMode),
       ...read("node", "rejoin.sh", "spread.sh", "tend.awk"),
-      ...read("admin", "take-over.sh", "check.sh", "check.awk"),
+      ...read("admin", "take-over.sh", "check.sh", "check.awk", "configure.sh"),
     };
-    const scripts = configMap(redis.name, redis, { ...nodeScripts, ...jobScripts, ...others }, own);
+    const guards = tls ? [switchingBus(args.api)] : [];
+    const scripts = configMap(
+      redis.name,
+      redis,
+      { ...nodeScripts, ...jobScripts, ...others },
+      { ...own, hooks: { afterUpdate: guards } },
+    );
+    const endpoint = endpointAt(tlsMode, redis);
 
-    service(redis.headless, { endpoint: redis, headless: true }, own);
-    service(redis.name, { endpoint: redis }, own);
+    service(redis.headless, { endpoint, headless: true }, own);
+    service(redis.name, { endpoint }, own);
     const nodes = statefulSet(
       redis.name,
       {
         endpoint: redis,
         serviceName: redis.headless,
         replicas: podCount(settings),
-        pod: nodePod({ settings, image, pool: pools.stateful, checksums: { files: checksum(nodeScripts) } }),
+        pod: {
+          ...nodePod({ settings, image, pool: pools.stateful, checksums: { files: checksum(nodeScripts) }, tlsMode }),
+          tls: tls?.server("redis", scriptsTls(tlsMode)?.env),
+        },
+        guards,
         volumeClaims,
         volumeSize: settings.storage,
         scaleDownRefusal:
@@ -104,15 +120,18 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
       own,
     );
     const checksums = { files: checksum(jobScripts), password: password.checksum };
-    const pod = jobPod({ name: "cluster-init", image, pool: pools.default, checksums });
+    const pod = jobPod({ name: "cluster-init", image, pool: pools.default, checksums, tlsMode });
     const formed = initJob(initName, { namespace, pod }, { ...own, dependsOn: [nodes] });
     if (args.reconciled.includes("redis")) {
-      loginsJob({ settings, image, pool: pools.default, logins: clients }, { ...own, dependsOn: [secret, formed] });
+      loginsJob(
+        { settings, image, pool: pools.default, logins: clients, tlsMode },
+        { ...own, dependsOn: [secret, formed] },
+      );
     }
 
     if (exporter && metrics) redisExporters(exporter, podCount(settings), metrics, own);
     if (backups && settings.backup.enabled) {
-      new RedisBackups(`${name}-backups`, { ...backups, settings, image, pool: pools.default }, own);
+      new RedisBackups(`${name}-backups`, { ...backups, settings, image, pool: pools.default, tlsMode }, own);
     }
 
     this.credential = {
@@ -137,7 +156,11 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
       }),
     ];
     this.sharedVariables = {
-      plain: redisVariables({ MODE: "cluster", CLUSTER_NODES: this.nodes.join(",") }),
+      plain: redisVariables({
+        MODE: "cluster",
+        CLUSTER_NODES: this.nodes.join(","),
+        ...(tls && { TLS_CLUSTER_NODES: nodeAddresses(settings, tlsPort(redis.port)).join(",") }),
+      }),
       secret: redisVariables({ PASSWORD: password.value }),
     };
     this.registerOutputs();

@@ -10,6 +10,7 @@ import { restrictedPod } from "../kubernetes/pod.ts";
 import { RoleSecret } from "../passwords/role-secret.ts";
 import type { StoreContext } from "../store/context.ts";
 import { sqlJob } from "../store/sql-job.ts";
+import { tlsFiles } from "../contract/tls.ts";
 import { searchInit, searchWorkers } from "./endpoint.ts";
 import { databaseSecret, declarationsOf, job, programFiles, readable, workerPod, workers } from "./pods.ts";
 import { programFile, workerProgram } from "./program.ts";
@@ -30,7 +31,12 @@ function configOf({ settings, postgresql, kafka, typesense }: SearchArgs): Confi
     collections: declarationsOf(settings.search),
     comparisonHour: settings.search.comparisonHour,
     postgresql: { host: primary.host, port: primary.port, database, logName, connections: searchConnections.reading },
-    kafka: { brokers: kafka.bootstrapServers.split(","), mechanism: kafka.saslMechanism, topicPrefix },
+    kafka: {
+      brokers: (kafka.tlsBootstrapServers ?? kafka.bootstrapServers).split(","),
+      ...(kafka.tlsBootstrapServers && { usesTls: true }),
+      mechanism: kafka.saslMechanism,
+      topicPrefix,
+    },
     typesense: { nodes: typesense.nodes, memoryLimit: typesense.memoryLimit },
     metricsPort: searchWorkers.ports.metrics,
   };
@@ -77,6 +83,8 @@ export class Search extends pulumi.ComponentResource {
       typesense,
       checksums,
     });
+    // From `offered` on, so that the step to `required` cuts off only Typesense.
+    const tls = args.tls && { env: { NODE_EXTRA_CA_CERTS: tlsFiles.ca, PGSSLMODE: "verify-full" } };
     const metadata = metadataOf(workers, searchWorkers);
     new k8s.apps.v1.Deployment(
       workers,
@@ -88,7 +96,7 @@ export class Search extends pulumi.ComponentResource {
           // Stops all workers at once: one with the former declaration could take over from one with the new, and build it again.
           // Recreate would wait for a pod on a lost node, and start none.
           strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 0, maxUnavailable: "100%" } },
-          template: restrictedPod(pod),
+          template: restrictedPod({ ...pod, tls }),
         },
       },
       { ...own, dependsOn: [program, files, login, prepared, kafka.usersReady, typesense] },

@@ -18,6 +18,7 @@ import { pgbouncer } from "./pgbouncer.ts";
 import { postgresql } from "./postgresql.ts";
 import { redis } from "./redis.ts";
 import { search, searchFitsCapture } from "./search.ts";
+import { tls, tlsCannotBeBypassed } from "./tls.ts";
 import { typesense } from "./typesense.ts";
 
 /** All settings of the data layer. docs/configuration.md is generated from it. */
@@ -39,6 +40,7 @@ export const settingsSchema = z
     clients: clients
       .describe("Services with logins and rights of their own: see docs/parameters-and-clients.md")
       .default({}),
+    tls: tls.describe("Encryption in transit: see docs/tls.md").prefault({}),
     monitoring: monitoring.describe("Metrics, alerts and dashboards").prefault({}),
   })
   .superRefine(implementationsFit)
@@ -49,6 +51,7 @@ export const settingsSchema = z
   .superRefine(searchFitsCapture)
   .superRefine(clientsFitStores)
   .superRefine(rightsCannotBeBypassed)
+  .superRefine(tlsCannotBeBypassed)
   .superRefine(aliasFitsEncryption)
   .overwrite(withEncryptionOfAlias);
 

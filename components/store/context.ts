@@ -7,6 +7,7 @@ import type { ExporterSettings } from "../kubernetes/exporter.ts";
 import { VolumeClaims } from "../kubernetes/volume-claims.ts";
 import type { Destination } from "../object-store/transfer.ts";
 import type { ObservedObjects } from "../update/repairs.ts";
+import type { LayerTls } from "../contract/tls.ts";
 
 /** What every store gets from the layer. Each takes its own settings, images and logins from it. */
 export interface StoreContext {
@@ -20,11 +21,15 @@ export interface StoreContext {
   readonly image: (name: Exclude<keyof Settings["images"], "registry">) => string;
   readonly pools: Settings["nodePools"];
   readonly volumeClaims: VolumeClaims;
+  /** Undefined with `tls.mode: off`. */
+  readonly tls?: LayerTls | undefined;
   /** Undefined without monitoring. */
   readonly exporters: ExporterSettings | undefined;
 }
 
-export function storeContext(given: Pick<StoreContext, "settings" | "api" | "observed" | "reconciled">): StoreContext {
+export function storeContext(
+  given: Pick<StoreContext, "settings" | "api" | "observed" | "reconciled" | "tls">,
+): StoreContext {
   const { images, nodePools: pools, cluster } = given.settings;
   const monitoring = monitoringInUse(given.settings.monitoring);
   return {

@@ -5,6 +5,7 @@ import { checksum, readFiles, type Files } from "../kubernetes/config-files.ts";
 import { initJob } from "../kubernetes/init-job.ts";
 import { configMap } from "../kubernetes/objects.ts";
 import { configFiles, secretFiles, type JobPodArgs } from "../kubernetes/pod.ts";
+import { libpqVerifies, whenRequired } from "../contract/tls.ts";
 import type { StoreContext } from "./context.ts";
 
 export interface SqlJobArgs {
@@ -19,7 +20,7 @@ export interface SqlJobArgs {
   readonly checksums: JobPodArgs["checksums"];
 }
 
-export interface SqlContext extends Pick<StoreContext, "image" | "pools"> {
+export interface SqlContext extends Pick<StoreContext, "image" | "pools" | "settings"> {
   readonly postgresql: Pick<PostgresqlStore, "primary" | "database" | "superuser" | "captureRevision">;
 }
 
@@ -28,7 +29,7 @@ export const unloggedSession = (): Files => readFiles(import.meta.dirname, ["unl
 /** A Job that runs SQL as superuser in the application's database, and a ConfigMap of its name. */
 export function sqlJob(
   name: string,
-  { postgresql, image, pools }: SqlContext,
+  { postgresql, image, pools, settings }: SqlContext,
   args: SqlJobArgs,
   opts: pulumi.CustomResourceOptions & { readonly parent: pulumi.Resource },
 ): pulumi.Resource {
@@ -48,6 +49,7 @@ export function sqlJob(
       scripts: configFiles(name),
       ...Object.fromEntries(secrets.map(([folder, secret]) => [folder, secretFiles(secret)])),
     },
+    tls: whenRequired(settings.tls.mode, libpqVerifies),
     initContainers: [],
     container: {
       name: args.container,

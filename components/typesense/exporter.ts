@@ -3,6 +3,8 @@ import { checksum, readFiles } from "../kubernetes/config-files.ts";
 import { exporter, type ExporterSettings } from "../kubernetes/exporter.ts";
 import { configMap } from "../kubernetes/objects.ts";
 import { configFiles } from "../kubernetes/pod.ts";
+import type { TlsMode } from "../settings/tls.ts";
+import { tlsFiles, whenRequired } from "../contract/tls.ts";
 import { typesenseExporter } from "./endpoint.ts";
 
 const name = typesenseExporter.pods["app.kubernetes.io/name"];
@@ -11,10 +13,14 @@ const folder = "/config";
 export interface TypesenseExporterArgs {
   readonly settings: ExporterSettings;
   readonly image: string;
+  readonly tlsMode: TlsMode;
 }
 
 /** Asks Typesense's Service whether it is healthy, as a client would: Typesense has no metrics in Prometheus' format. */
-export function exportTypesense({ settings, image }: TypesenseExporterArgs, opts: pulumi.CustomResourceOptions): void {
+export function exportTypesense(
+  { settings, image, tlsMode }: TypesenseExporterArgs,
+  opts: pulumi.CustomResourceOptions,
+): void {
   const files = readFiles(import.meta.dirname, ["blackbox.yaml"]);
   const config = configMap(name, typesenseExporter, files, opts);
   exporter(
@@ -23,6 +29,7 @@ export function exportTypesense({ settings, image }: TypesenseExporterArgs, opts
       endpoint: typesenseExporter,
       settings,
       image,
+      tls: whenRequired(tlsMode, { SSL_CERT_FILE: tlsFiles.ca }),
       args: [`--config.file=${folder}/blackbox.yaml`],
       checksums: { files: checksum(files) },
       volumes: { [folder]: configFiles(name) },

@@ -4,6 +4,7 @@ import { portName } from "../contract/endpoint.ts";
 import { readFiles, type Files } from "../kubernetes/config-files.ts";
 import { configFiles, scratch, type EnvironmentValue, type PodArgs, type SidecarArgs } from "../kubernetes/pod.ts";
 import { podHosts } from "../kubernetes/stateful-set.ts";
+import { tlsFiles } from "../contract/tls.ts";
 import { peering, snapshots, typesense } from "./endpoint.ts";
 
 /** Secret and key of the API key. */
@@ -80,14 +81,21 @@ const peers = (image: string): SidecarArgs => ({
  * Sidecar that serves the node's snapshot to the Job that backs up. A Job that mounted the volume would keep its claim from
  * being deleted as long as the Job is listed.
  */
-const snapshotServer = (image: string): SidecarArgs => {
+const snapshotServer = (image: string, tls: PodArgs["tls"]): SidecarArgs => {
   const port = snapshots.ports.snapshots;
   const tcpCheck = { tcpSocket: { port } };
   return {
     name: "snapshots",
     image,
     // A snapshot is there as soon as Typesense has written it.
-    args: ["serve", "webdav", backupFolder, `--addr=:${port}`, "--dir-cache-time=0s"],
+    args: [
+      "serve",
+      "webdav",
+      backupFolder,
+      `--addr=:${port}`,
+      "--dir-cache-time=0s",
+      ...(tls ? [`--cert=${tlsFiles.certificate}`, `--key=${tlsFiles.key}`] : []),
+    ],
     env: { RCLONE_CONFIG: "", RCLONE_USER: snapshotUser, RCLONE_PASS: key },
     mounts: { data, tmp: "/tmp" },
     resources: { requests: { cpu: "10m", memory: "32Mi" }, limits: { cpu: "1", memory: "128Mi" } },
@@ -102,12 +110,14 @@ export interface NodePodArgs {
   readonly image: string;
   readonly pool: NodePool;
   readonly checksums: PodArgs["checksums"];
+  /** @default HTTP */
+  readonly tls?: PodArgs["tls"];
   /** Image of the sidecar for backups. @default no backups */
   readonly rcloneImage?: string;
 }
 
 /** The pod of one node. */
-export function typesensePod({ settings, image, pool, checksums, rcloneImage }: NodePodArgs): PodArgs {
+export function typesensePod({ settings, image, pool, checksums, rcloneImage, tls }: NodePodArgs): PodArgs {
   const hasPeers = settings.replicas > 1;
   const tcpCheck = { tcpSocket: { port: portName(typesense, "http") } };
   return {
@@ -119,10 +129,11 @@ export function typesensePod({ settings, image, pool, checksums, rcloneImage }: 
     uid: typesense.uid,
     gracePeriod: 60,
     volumes: { tmp: scratch("64Mi"), ...(hasPeers && { scripts: configFiles(typesense.name) }) },
+    tls,
     initContainers: [],
     sidecars: [
       ...(hasPeers ? [peers(image)] : []),
-      ...(rcloneImage === undefined ? [] : [snapshotServer(rcloneImage)]),
+      ...(rcloneImage === undefined ? [] : [snapshotServer(rcloneImage, tls)]),
     ],
     container: {
       name: "typesense",
@@ -131,6 +142,7 @@ export function typesensePod({ settings, image, pool, checksums, rcloneImage }: 
         `--data-dir=${data}`,
         `--api-port=${typesense.port}`,
         "--enable-cors",
+        ...(tls ? [`--ssl-certificate=${tlsFiles.certificate}`, `--ssl-certificate-key=${tlsFiles.key}`] : []),
         ...(hasPeers ? [`--nodes=${nodes}`, `--peering-port=${peeringPort}`] : []),
       ],
       env: { TYPESENSE_API_KEY: key, ...(hasPeers && { TYPESENSE_PEERING_ADDRESS: podAddress }) },
@@ -140,7 +152,7 @@ export function typesensePod({ settings, image, pool, checksums, rcloneImage }: 
       startupProbe: { ...tcpCheck, periodSeconds: 2, timeoutSeconds: 3, failureThreshold: 300 },
       // Also fails while a node loads its data, has no leader or lags behind. A restart would fix none of these.
       readinessProbe: {
-        httpGet: { path: "/health", port: portName(typesense, "http") },
+        httpGet: { path: "/health", port: portName(typesense, "http"), ...(tls && { scheme: "HTTPS" }) },
         periodSeconds: 5,
         timeoutSeconds: 5,
         failureThreshold: 3,

@@ -9,7 +9,7 @@ import { podHosts, statefulSet } from "../kubernetes/stateful-set.ts";
 import { generatedPassword } from "../passwords/generated-password.ts";
 import { backupDestination, type BackupContext } from "../store/context.ts";
 import { TypesenseBackups } from "./backup/typesense-backups.ts";
-import { protocol, typesense, urlOf } from "./endpoint.ts";
+import { protocolAt, typesense, urlOf } from "./endpoint.ts";
 import { exportTypesense } from "./exporter.ts";
 import { checkScript, key, peerNames, peersCheck, peerScripts, typesensePod } from "./pods.ts";
 
@@ -30,6 +30,9 @@ export class Typesense extends pulumi.ComponentResource implements SearchStore {
     const pool = args.pools.stateful;
     const { replicas, passwordVersion } = settings;
     const backedUp = settings.backup.enabled ? backupDestination(args) : undefined;
+    const tlsMode = args.settings.tls.mode;
+    const tls = tlsMode === "required" ? args.tls?.server("typesense") : undefined;
+    const protocol = protocolAt(tlsMode);
     const own = { parent: this };
     const { namespace, host, port, headless } = typesense;
 
@@ -49,7 +52,14 @@ export class Typesense extends pulumi.ComponentResource implements SearchStore {
         endpoint: typesense,
         serviceName: headless,
         replicas,
-        pod: typesensePod({ settings, image, pool, checksums, ...(backedUp && { rcloneImage: backedUp.rcloneImage }) }),
+        pod: typesensePod({
+          settings,
+          image,
+          pool,
+          checksums,
+          tls,
+          ...(backedUp && { rcloneImage: backedUp.rcloneImage }),
+        }),
         volumeClaims,
         volumeSize: settings.storage,
         scaleDownRefusal:
@@ -62,15 +72,19 @@ export class Typesense extends pulumi.ComponentResource implements SearchStore {
       own,
     );
 
-    if (exporters) exportTypesense({ settings: exporters, image: args.image("typesenseExporter") }, own);
+    if (exporters) exportTypesense({ settings: exporters, image: args.image("typesenseExporter"), tlsMode }, own);
     if (backedUp) {
-      new TypesenseBackups(`${name}-backups`, { ...backedUp, settings, image, pool, dependsOn: [secret] }, own);
+      new TypesenseBackups(
+        `${name}-backups`,
+        { ...backedUp, settings, image, pool, tlsMode, dependsOn: [secret] },
+        own,
+      );
     }
 
     this.apiKey = { namespace, secretName: key.secret, key: key.key, password: apiKey, checksum: apiKeyChecksum };
     // A single node keeps its Service's address when it restarts.
     const hosts = replicas > 1 ? podHosts(typesense.name, headless, namespace, replicas) : [host];
-    this.nodes = hosts.map(urlOf);
+    this.nodes = hosts.map((each) => urlOf(each, tlsMode));
     this.memoryLimit = parseQuantity(settings.resources.limits.memory) ?? 0;
     this.connections = [
       connectionTo({

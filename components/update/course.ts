@@ -18,8 +18,14 @@ import { awaitRollouts } from "./rollout.ts";
 
 type Steps = pulumi.ResourceTransformation[];
 
-export function courseOfUpdate(settings: Settings, api: ClusterApi, observed: ObservedObjects): Steps {
-  const check = withHooks(makesPods, { beforeUpdate: [refuseUnsafeRestarts(api)] });
+/** @param mustRestart whether the servers work again only after a restart, which a lost pod must not prevent */
+export function courseOfUpdate(
+  settings: Settings,
+  api: ClusterApi,
+  observed: ObservedObjects,
+  { mustRestart = false } = {},
+): Steps {
+  const check = withHooks(makesPods, { beforeUpdate: mustRestart ? [] : [refuseUnsafeRestarts(api)] });
   const apply: Steps = [
     ({ type, props, opts }) => ({ props: applyPodSettings(settings.pods, type, props), opts }),
     ({ type, name, props, opts }) => ({ props: applyDomain(settings.cluster.domain, type, name, props), opts }),

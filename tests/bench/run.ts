@@ -29,6 +29,7 @@ import { redis } from "./redis.ts";
 import { scale } from "./scale.ts";
 import { search } from "./search.ts";
 import { sessionReset } from "./session-reset.ts";
+import { tls } from "./tls.ts";
 
 /** The benchmark's own clusters and stacks, separate from those of `npm start`. */
 const local: Target = { name: "bench", stack: defaultStack };
@@ -77,6 +78,7 @@ const parts: Readonly<Record<string, Part>> = {
   codec: { title: "Codecs of change events", run: codec },
   backfill: { title: "A million rows in one transaction", run: backfill },
   search: { title: "Search that follows the database", run: search },
+  tls: { title: "Writes with TLS and without", run: tls },
   failover: { title: "Failovers of PostgreSQL", target: production, run: () => failover() },
   "redis-failover": { title: "Failovers of Redis", target: production, run: () => redisFailover() },
   nodes: { title: "Loss of each of three nodes", target: threeNodes, run: nodes },
@@ -113,6 +115,7 @@ images cached) and the given parts, by default all:
   search        time from a commit until it is searchable, at 200 changes a second, also beside a changed category of 100,000
                 products; a rebuild of a million rows, compared with a plain import, and its memory, with one of ten thousand;
                 that time with 50 collections, compared with one, and their takeover by the other worker
+  tls           writes a second to each store on open connections at tls.mode required, compared with off
   failover      loss of PostgreSQL's primary in four ways, ten times each, while a client writes through the pooler:
                 time without writes, acknowledged rows that are lost, and those without a change event. Runs on a
                 cluster of stack ${production.stack} ("${production.name}")

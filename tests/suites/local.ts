@@ -1,4 +1,4 @@
-import { ofClients, ofParameters, policyTests, type Suite } from "./suite.ts";
+import { ofClients, ofParameters, ofTls, policyTests, type Suite } from "./suite.ts";
 
 export const localSuites: readonly Suite[] = [
   {
@@ -93,6 +93,20 @@ export const localSuites: readonly Suite[] = [
     startsEmpty: true,
     files: ["newest-images"],
     covers: ["components/settings/images.ts", "docs/versions.md"],
+  },
+  {
+    name: "local-tls",
+    stack: "local",
+    startsEmpty: true,
+    files: ["tls-steps"],
+    covers: ofTls,
+  },
+  {
+    name: "local-certificates",
+    stack: "local",
+    startsEmpty: true,
+    files: ["tls-required"],
+    covers: ofTls,
   },
   {
     name: "local-nodes",

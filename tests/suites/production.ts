@@ -1,4 +1,4 @@
-import { ofClients, ofParameters, type Suite } from "./suite.ts";
+import { ofClients, ofParameters, ofTls, type Suite } from "./suite.ts";
 
 const production = (...files: readonly string[]) => files.map((file) => `production/${file}`);
 
@@ -95,6 +95,20 @@ export const productionSuites: readonly Suite[] = [
     stack: "local-production",
     files: production("server-parameters"),
     covers: ofParameters,
+  },
+  {
+    name: "production-tls",
+    stack: "local-production",
+    startsEmpty: true,
+    files: production("tls-steps"),
+    covers: ofTls,
+  },
+  {
+    name: "production-certificates",
+    stack: "local-production",
+    startsEmpty: true,
+    files: production("tls-required"),
+    covers: ofTls,
   },
   {
     name: "production-nodes",

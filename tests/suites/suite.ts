@@ -24,6 +24,12 @@ export const ofClients = [
   "components/redis/logins",
   "components/typesense/keys",
 ];
+export const ofTls = [
+  "components/tls",
+  "components/redis/tls.ts",
+  "components/kafka/statefulset/listeners.ts",
+  "docs/tls.md",
+];
 export const ofParameters = [
   "components/kubernetes/trial.ts",
   "components/trials.ts",

@@ -21,7 +21,7 @@ const layers = [
     "components/debezium",
     "components/search",
   ],
-  ["components/monitoring"],
+  ["components/monitoring", "components/tls"],
   ["components/network", "components/capacity"],
   ["components/placement"],
   ["components/preflight"],

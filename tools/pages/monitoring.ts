@@ -20,7 +20,7 @@ const stacks = [
 /** Every alert, as one of the stacks has it. */
 export const alerts = (): readonly Alert[] =>
   alertNames.map((name) => {
-    const found = stacks.flatMap(alertsOf).find((alert) => alert.name === name);
+    const found = stacks.flatMap((settings) => alertsOf(settings)).find((alert) => alert.name === name);
     if (found === undefined) throw new Error(`no stack has the alert ${name}`);
     return found;
   });

@@ -14,7 +14,7 @@ timeout 15 bash "$SCRIPTS/replication.sh" problems || problems=1
 if [ -e "$SCRIPTS/client-acls" ] && [ "$problems" -eq 0 ]; then
   # The tool shares the container's memory with the broker.
   if ! acls=$(KAFKA_HEAP_OPTS=-Xmx64m KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1' KAFKA_OPTS='' KAFKA_LOG4J_OPTS='' \
-    KAFKA_HOME=/opt/kafka BOOTSTRAP="127.0.0.1:$INTERNAL_PORT" timeout 25 sh "$SCRIPTS/tool.sh" acls --list --topic '*' 2>&1); then
+    KAFKA_HOME=/opt/kafka BOOTSTRAP="127.0.0.1:${TOOLS_PORT:-$INTERNAL_PORT}" timeout 25 sh "$SCRIPTS/tool.sh" acls --list --topic '*' 2>&1); then
     problems=1
     echo "the ACLs of kafka.enforceClientRights cannot be listed: $(echo "${acls:-no answer}" | head -n 1)"
   elif [[ $acls != *principal=* || $acls == *'principal=User:*,'* ]]; then

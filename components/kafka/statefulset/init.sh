@@ -1,25 +1,31 @@
 #!/bin/sh
 # Prepares a broker: writes the properties of this node, removes lost+found, waits until the controllers' names resolve,
 # and formats the volume on the first boot. POD_NAME ends with the node's number; the first CONTROLLERS nodes are
-# controllers too.
+# controllers too. Listeners are words NAME:PORT. TLS_PROPERTIES come with the pod, since they need its certificate.
 set -eu
 
 cluster_id=$(cat "$SCRIPTS/cluster-id")
 node=${POD_NAME##*-}
 host=$POD_NAME.$DOMAIN
 roles=broker
-listeners=INTERNAL://:$INTERNAL_PORT,CLIENT://:$CLIENT_PORT
+own=$BROKER_LISTENERS
 if [ "$node" -lt "$CONTROLLERS" ]; then
   roles=broker,controller
-  listeners=$listeners,CONTROLLER://:$CONTROLLER_PORT
+  own="$own $CONTROLLER_LISTENERS"
 fi
+
+# listeners HOST: prints this node's listeners as Kafka reads them.
+listeners() {
+  echo "$own" | sed "s|:|://$1:|g; s| |,|g"
+}
+
 {
   cat "$SCRIPTS/server.properties"
-  echo
+  printf '\n%s' "${TLS_PROPERTIES:-}"
   echo "node.id=$node"
   echo "process.roles=$roles"
-  echo "listeners=$listeners"
-  echo "advertised.listeners=INTERNAL://$host:$INTERNAL_PORT,CLIENT://$host:$CLIENT_PORT"
+  echo "listeners=$(listeners '')"
+  echo "advertised.listeners=$(listeners "$host")"
 } >"$PROPERTIES"
 
 # The root of an ext4 volume has this directory, and Kafka takes every directory for a partition.

@@ -14,9 +14,12 @@ import { logVolumes } from "../../contract/retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
 import { applicationUser, clientUser, KafkaUser, mechanism, ownUsers, type KafkaUserArgs } from "../user.ts";
 import type { StoreContext } from "../../store/context.ts";
+import { endpointAt, portAt } from "../../contract/tls.ts";
+import { only } from "../../contract/endpoint.ts";
 import { aclFiles } from "./acls.ts";
 import { kafka } from "./endpoint.ts";
 import { exportKafka } from "./exporter.ts";
+import { hosts, toolsFile, toolsTls } from "./listeners.ts";
 import {
   aclsJob,
   aclsPod,
@@ -24,7 +27,6 @@ import {
   brokerPod,
   clusterCheck,
   commonProperties,
-  hosts,
   jaas,
   refuseTopicChanges,
   topicFiles,
@@ -45,6 +47,7 @@ const jobScripts = (name: string) => readFiles(import.meta.dirname, [name, "tool
 /** Kafka in KRaft mode. Clients log in with SCRAM and connect to each broker by its own name. */
 export class Kafka extends pulumi.ComponentResource implements KafkaStore {
   readonly bootstrapServers: string;
+  readonly tlsBootstrapServers: string | undefined;
   readonly saslMechanism = mechanism;
   readonly application: KafkaUser;
   readonly usersReady: pulumi.Resource;
@@ -54,14 +57,16 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
 
   constructor(name: string, args: StoreContext, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Kafka", name, {}, opts);
-    const { pools, volumeClaims, exporters } = args;
+    const { pools, volumeClaims, exporters, tls } = args;
+    const tlsMode = args.settings.tls.mode;
     const settings = args.settings.kafka;
     const image = args.image("kafka");
     const clients = clientsOf(args.settings.clients, "kafka");
     const { capture, readers } = ownUsers(args.settings);
     const own = { parent: this };
     const { namespace, headless } = kafka;
-    this.bootstrapServers = bootstrapServers(settings);
+    this.bootstrapServers = bootstrapServers(settings, tlsMode);
+    this.tlsBootstrapServers = tls && bootstrapServers(settings, "required");
 
     const declared = Object.entries(settings.users).map(([username, { passwordVersion }]): KafkaUserArgs => ({
       username,
@@ -70,7 +75,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     }));
     const { passwordVersion } = settings;
     const createUser = (user: KafkaUserArgs) =>
-      new KafkaUser({ ...user, bootstrapServers: this.bootstrapServers }, own);
+      new KafkaUser({ ...user, bootstrapServers: this.bootstrapServers, tlsMode }, own);
     this.application = createUser({ username: applicationUser(), namespace, passwordVersion });
     this.#users = [this.application, ...[capture, ...readers, ...clients.map(clientUser), ...declared].map(createUser)];
 
@@ -78,7 +83,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
       ...readFiles(import.meta.dirname, brokerFiles),
       "server.properties": commonProperties(settings),
     };
-    const others = readFiles(import.meta.dirname, otherFiles);
+    const others = { ...readFiles(import.meta.dirname, otherFiles), ...(tls && toolsFile()) };
     const logins = this.#users.map(({ username }) => username);
     const acls = settings.enforceClientRights && {
       ...jobScripts("acls.sh"),
@@ -98,19 +103,23 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     const jaasFiles = readFiles(import.meta.dirname, [jaas.file]);
     const jaasSecret = opaqueSecret(jaas.secret, kafka, jaasFiles, own);
 
-    const headlessService = service(headless, { endpoint: kafka, headless: true }, own);
+    const headlessService = service(headless, { endpoint: endpointAt(tlsMode, kafka), headless: true }, own);
     const brokers = statefulSet(
       kafka.name,
       {
         endpoint: kafka,
         serviceName: headless,
         replicas: settings.brokers,
-        pod: brokerPod({
-          settings,
-          image,
-          pool: pools.stateful,
-          checksums: { files: checksum(ofBrokers), jaas: checksum(jaasFiles) },
-        }),
+        pod: {
+          ...brokerPod({
+            settings,
+            image,
+            pool: pools.stateful,
+            checksums: { files: checksum(ofBrokers), jaas: checksum(jaasFiles) },
+            tlsMode,
+          }),
+          tls: tls?.server("kafka", toolsTls(tlsMode)?.env),
+        },
         volumeClaims,
         volumeSize: settings.storage,
         // Peers cache a broker's old address for seconds and must resolve the new one before the next broker stops.
@@ -124,13 +133,13 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
       },
       own,
     );
-    const { internal, client } = kafka.ports;
+    const endpoint = endpointAt(tlsMode, only(kafka, "internal", "client"));
     // Depends on the brokers so that `destroy` deletes it first: stop.sh then knows that no peer will return.
-    service(kafka.name, { endpoint: kafka, ports: { internal, client } }, { ...own, dependsOn: brokers });
+    service(kafka.name, { endpoint }, { ...own, dependsOn: brokers });
 
     // The users' Secrets have new passwords at once. An update that fails during the brokers' rollout would never start the Job.
     const before = this.#isRotation(args).apply((isRotation): pulumi.Resource => (isRotation ? config : brokers));
-    const tools = { settings, image, pool: pools.default };
+    const tools = { settings, image, pool: pools.default, tlsMode };
     this.usersReady = this.#usersJob(tools, [config, before]);
     if (acls) {
       const pod = aclsPod({ ...tools, checksums: { files: checksum(acls) } });
@@ -138,9 +147,9 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     }
     if (Object.keys(settings.topics).length > 0) this.#topicsJob(tools, [config, brokers]);
     if (exporters) {
-      const exporter = { settings: exporters, image: args.image("kafkaExporter") };
+      const exporter = { settings: exporters, image: args.image("kafkaExporter"), tlsMode };
       // It ends if no broker answers.
-      exportKafka(exporter, hosts(settings.brokers, "internal"), { ...own, dependsOn: brokers });
+      exportKafka(exporter, hosts(settings.brokers, "internal", tlsMode), { ...own, dependsOn: brokers });
     }
 
     this.connections = [
@@ -150,7 +159,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
         protocol: "kafka",
         namespace,
         service: kafka.name,
-        port: client,
+        port: portAt(tlsMode, kafka.port),
         credential: credentialFor(this.application),
         client: { pod: `service/${kafka.name}`, container: "kafka" },
         check: clusterCheck,

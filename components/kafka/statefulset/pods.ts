@@ -8,18 +8,18 @@ import { serviceHost } from "../../contract/names.ts";
 import { fill, readFiles, type Files } from "../../kubernetes/config-files.ts";
 import { configFiles, inMemory, scratch, secretFiles } from "../../kubernetes/pod.ts";
 import type { EnvironmentValue, JobPodArgs, PodArgs } from "../../kubernetes/pod.ts";
-import { podHosts } from "../../kubernetes/stateful-set.ts";
 import { brokerNumbers } from "../broker-numbers.ts";
+import { endpointAt } from "../../contract/tls.ts";
+import type { TlsMode } from "../../settings/tls.ts";
+import { asProperties } from "../properties.ts";
 import { authorizer } from "./acls.ts";
 import { kafka, kafkaInit } from "./endpoint.ts";
+import { controllers, hosts, listenerVariables, toolsTls, voters } from "./listeners.ts";
 
 export const jaas = { secret: `${kafka.name}-jaas`, file: "kafka_server_jaas.conf" } as const;
 export const usersJob = `${kafka.name}-scram-init`;
 export const aclsJob = `${kafka.name}-acls`;
 export const topicsJob = `${kafka.name}-topics`;
-
-/** The first brokers are also controllers. Their number is fixed: the static quorum of voters cannot change. */
-const controllers = 3;
 
 /** UID and GID of `appuser` in the image. */
 export const uid = 1000;
@@ -38,31 +38,16 @@ export const clusterCheck: Connection["check"] = {
   command: ["bash", `${scripts}/check.sh`],
 };
 
-type Listener = keyof typeof kafka.ports;
-
-const port = (listener: Listener): string => String(kafka.ports[listener]);
-/** "HOST:PORT" of the first brokers. */
-export const hosts = (count: number, listener: Listener): string[] =>
-  podHosts(kafka.name, kafka.headless, kafka.namespace, count).map((host) => `${host}:${port(listener)}`);
-
 /** `bootstrap.servers` for clients: the SASL listener of every broker. */
-export const bootstrapServers = ({ brokers }: KafkaSettings): string => hosts(brokers, "client").join(",");
+export const bootstrapServers = ({ brokers }: KafkaSettings, tlsMode: TlsMode = "off"): string =>
+  hosts(brokers, "client", tlsMode).join(",");
 
 const lines = (texts: readonly string[]) => texts.map((text) => `${text}\n`).join("");
-
-const asProperties = (config: Readonly<Record<string, string>>): string =>
-  lines(
-    Object.entries(config)
-      .map(([key, value]) => `${key}=${value}`)
-      .sort(),
-  );
 
 /** Renders the part of server.properties that all brokers share. The last value of a key counts. */
 export const commonProperties = (settings: KafkaSettings): string =>
   fill(readFiles(import.meta.dirname, ["server.properties"])["server.properties"], {
-    voters: hosts(controllers, "controller")
-      .map((host, node) => `${node}@${host}`)
-      .join(","),
+    voters: voters("off"),
     data,
     ...brokerNumbers(settings),
   }) + asProperties({ ...settings.config, ...(settings.enforceClientRights && authorizer) });
@@ -117,6 +102,8 @@ export interface BrokerPodArgs {
   readonly settings: KafkaSettings;
   readonly image: string;
   readonly pool: NodePool;
+  /** @default off */
+  readonly tlsMode?: TlsMode;
   readonly checksums: PodArgs["checksums"];
 }
 
@@ -124,7 +111,7 @@ export interface BrokerPodArgs {
 const shortLived = { KAFKA_JVM_PERFORMANCE_OPTS: "-XX:+UseSerialGC -XX:TieredStopAtLevel=1" };
 
 /** The pod of one broker. */
-export function brokerPod({ settings, image, pool, checksums }: BrokerPodArgs): PodArgs {
+export function brokerPod({ settings, image, pool, checksums, tlsMode = "off" }: BrokerPodArgs): PodArgs {
   const heap = String(Math.floor((parseQuantity(settings.heap) ?? 0) / 2 ** 20));
   const common = {
     image,
@@ -134,9 +121,9 @@ export function brokerPod({ settings, image, pool, checksums }: BrokerPodArgs): 
   const environment = {
     POD_NAME: { field: "metadata.name" },
     SCRIPTS: scripts,
-    INTERNAL_PORT: port("internal"),
+    INTERNAL_PORT: String(kafka.ports.internal),
   } satisfies Record<string, EnvironmentValue>;
-  const tcpCheck = { tcpSocket: { port: portName(kafka, "client") } };
+  const tcpCheck = { tcpSocket: { port: tlsMode === "required" ? "client-tls" : portName(kafka, "client") } };
   return {
     labels: kafka.pods,
     checksums,
@@ -161,8 +148,7 @@ export function brokerPod({ settings, image, pool, checksums }: BrokerPodArgs): 
         env: {
           ...environment,
           ...shortLived,
-          CLIENT_PORT: port("client"),
-          CONTROLLER_PORT: port("controller"),
+          ...listenerVariables(tlsMode),
           CONTROLLERS: String(controllers),
           DOMAIN: serviceHost(kafka.headless, kafka.namespace),
           DATA: data,
@@ -190,7 +176,7 @@ export function brokerPod({ settings, image, pool, checksums }: BrokerPodArgs): 
         SERVICE: kafka.host,
         OTHER_SERVICE: "kubernetes.default.svc.cluster.local",
       },
-      ports: kafka.ports,
+      ports: endpointAt(tlsMode, kafka).ports,
       // One hour: after a crash the broker recovers every log from its last checkpoint.
       startupProbe: { ...tcpCheck, periodSeconds: 2, timeoutSeconds: 3, failureThreshold: 1800 },
       // A rollout or an eviction continues with the next broker only when this one is in sync again.
@@ -210,6 +196,8 @@ export interface ToolPodArgs {
   readonly settings: KafkaSettings;
   readonly image: string;
   readonly pool: NodePool;
+  /** @default off */
+  readonly tlsMode?: TlsMode;
   readonly checksums: JobPodArgs["checksums"];
 }
 
@@ -220,7 +208,7 @@ const toolResources: ResourceSettings = {
 };
 
 function toolPod(
-  { settings, image, pool, checksums }: ToolPodArgs,
+  { settings, image, pool, checksums, tlsMode = "off" }: ToolPodArgs,
   script: string,
   volumes: JobPodArgs["volumes"],
   mounts: JobPodArgs["container"]["mounts"],
@@ -233,6 +221,7 @@ function toolPod(
     uid,
     gracePeriod: 5,
     volumes: { scripts: configFiles(kafka.name), private: inMemory("8Mi"), tmp: scratch("64Mi"), ...volumes },
+    tls: toolsTls(tlsMode),
     initContainers: [],
     container: {
       name: script.replace(/\.sh$/, ""),
@@ -241,7 +230,7 @@ function toolPod(
       env: {
         ...shortLived,
         ...env,
-        BOOTSTRAP: hosts(settings.brokers, "internal").join(","),
+        BOOTSTRAP: hosts(settings.brokers, "internal", tlsMode).join(","),
         KAFKA_HOME: kafkaHome,
         PRIVATE: privateFolder,
       },

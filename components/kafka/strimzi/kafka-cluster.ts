@@ -3,6 +3,7 @@ import type { KafkaSettings, KafkaStrimziSettings, NodePool, ResourceSettings } 
 import { backend, search } from "../../contract/endpoint.ts";
 import { withFastEviction } from "../../kubernetes/pod.ts";
 import { brokerNumbers } from "../broker-numbers.ts";
+import { tlsPort, tlsSecretOf, type LayerTls } from "../../contract/tls.ts";
 import { asReported } from "./config.ts";
 import { brokers } from "./endpoints.ts";
 import { goals } from "./goals.ts";
@@ -68,13 +69,39 @@ export interface KafkaClusterArgs {
   readonly poolsChecksum: string;
   /** Resources of the exporter of topics and consumer groups. @default no exporter */
   readonly exporter?: ResourceSettings | undefined;
+  readonly tls?: Pick<LayerTls, "mode" | "checksum"> | undefined;
   /** Where the setting `clients` has users of Kafka. @default none */
   readonly clientNamespaces?: readonly string[];
 }
 
+/** For clients. Among themselves, the nodes always use TLS with Strimzi's CA. */
+function listeners({ tls, clientNamespaces = [] }: KafkaClusterArgs) {
+  const clear = {
+    name: "client",
+    port: brokers.ports.client,
+    type: "internal",
+    tls: false,
+    authentication: { type: "scram-sha-512" },
+    // For an operator that makes policies although it should not: it would open the port to everybody.
+    networkPolicyPeers: [...new Set([backend.namespace, search.namespace, ...clientNamespaces])].map((namespace) => ({
+      namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": namespace } },
+    })),
+  };
+  if (tls === undefined) return [clear];
+  const brokerCertChainAndKey = { secretName: tlsSecretOf("kafka"), certificate: "tls.crt", key: "tls.key" };
+  const encrypted = {
+    ...clear,
+    name: "tls",
+    port: tlsPort(clear.port),
+    tls: true,
+    configuration: { brokerCertChainAndKey },
+  };
+  return tls.mode === "required" ? [encrypted] : [clear, encrypted];
+}
+
 /** `spec` of the `Kafka` object. */
 export function kafkaCluster(args: KafkaClusterArgs) {
-  const { settings, strimzi, pool, operator, registry, poolsChecksum, exporter, clientNamespaces = [] } = args;
+  const { settings, strimzi, pool, operator, registry, poolsChecksum, exporter, tls } = args;
   const { version, metadataVersion = metadataVersionOf(version) } = strimzi;
   const image = images(registry, operator, version);
   const pod = podTemplate(withFastEviction(pool));
@@ -83,21 +110,7 @@ export function kafkaCluster(args: KafkaClusterArgs) {
       ...image.kafka,
       version,
       metadataVersion,
-      listeners: [
-        {
-          name: "client",
-          port: brokers.ports.client,
-          type: "internal",
-          tls: false,
-          authentication: { type: "scram-sha-512" },
-          // For an operator that makes policies although it should not: it would open the port to everybody.
-          networkPolicyPeers: [...new Set([backend.namespace, search.namespace, ...clientNamespaces])].map(
-            (namespace) => ({
-              namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": namespace } },
-            }),
-          ),
-        },
-      ],
+      listeners: listeners(args),
       authorization: { type: "simple" },
       rack: { type: "topology-label", topologyKey: strimzi.rackTopologyKey },
       config: configuration(settings),
@@ -106,7 +119,9 @@ export function kafkaCluster(args: KafkaClusterArgs) {
         podDisruptionBudget: { maxUnavailable: 1 },
         // On a change of a pool, nothing in this object's status would tell when the nodes have it. With the digest this
         // object changes too, in a Service and without effect on the nodes, and `observedGeneration` tells.
-        bootstrapService: { metadata: { annotations: { "checksum/pools": poolsChecksum } } },
+        bootstrapService: {
+          metadata: { annotations: { "checksum/pools": poolsChecksum, ...(tls && { "checksum/tls": tls.checksum }) } },
+        },
       },
     },
     entityOperator: {

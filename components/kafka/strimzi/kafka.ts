@@ -12,6 +12,8 @@ import { logVolumes } from "../../contract/retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
 import { applicationUser, clientUser, KafkaUser, mechanism, ownUsers, type KafkaUserArgs } from "../user.ts";
 import type { StoreContext } from "../../store/context.ts";
+import { endpointAt, portAt, tlsPort } from "../../contract/tls.ts";
+import type { Endpoint } from "../../contract/endpoint.ts";
 import { explainFailures } from "./conditions.ts";
 import { refuseThreadJumps } from "./config.ts";
 import { customResource, reconciled } from "./custom-resource.ts";
@@ -37,6 +39,7 @@ export interface StrimziKafkaArgs extends StoreContext {
 /** Kafka run by the operator Strimzi: brokers and controllers on nodes of their own, with declared topics and users. */
 export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore {
   readonly bootstrapServers: string;
+  readonly tlsBootstrapServers: string | undefined;
   readonly saslMechanism = mechanism;
   readonly application: KafkaUser;
   readonly usersReady: pulumi.Resource;
@@ -52,12 +55,14 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
     const users = ownUsers(args.settings);
     this.#onError = explainFailures(args.api);
     const own = { parent: this };
-    const { client } = brokers.ports;
+    const tlsMode = args.settings.tls.mode;
+    const client = portAt(tlsMode, brokers.ports.client);
     // One name for any number of brokers. Brokers tell clients their own names, which resolve in every namespace.
     this.bootstrapServers = `${serviceHost(serviceName, namespace)}:${client}`;
+    this.tlsBootstrapServers = args.tls && `${serviceHost(serviceName, namespace)}:${tlsPort(brokers.ports.client)}`;
 
     const createUser = ({ username, namespace, passwordVersion }: KafkaUserArgs) =>
-      new KafkaUser({ username, namespace, passwordVersion, bootstrapServers: this.bootstrapServers }, own);
+      new KafkaUser({ username, namespace, passwordVersion, bootstrapServers: this.bootstrapServers, tlsMode }, own);
     const { passwordVersion } = settings;
     this.application = createUser({ username: applicationUser(), namespace, passwordVersion });
     const captureUser = createUser(users.capture);
@@ -79,7 +84,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
     ];
 
     const kafka = this.#cluster(args);
-    this.#service();
+    this.#service(endpointAt(tlsMode, brokers));
 
     const acls = (access: KafkaAccess = settings.strimzi.access) =>
       applicationAcls({ access, topics: Object.keys(settings.topics), captured: topicPrefix });
@@ -154,6 +159,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
           operator: operators.strimzi.version,
           registry: images.registry,
           poolsChecksum: checksum({ pools: JSON.stringify(nodes) }),
+          tls: args.tls,
           exporter: args.exporters?.resources,
           clientNamespaces: clientsOf(args.settings.clients, "kafka").map((client) => client.namespace),
         }),
@@ -171,8 +177,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
   }
 
   /** For clients. The operator's own has another name than in the other stacks. */
-  #service(): void {
-    const port = brokers.ports.client;
+  #service({ pods, ports }: Endpoint): void {
     new k8s.core.v1.Service(
       serviceName,
       {
@@ -186,9 +191,9 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
         },
         spec: {
           type: "ClusterIP",
-          selector: brokers.pods,
+          selector: pods,
           // By number: the operator chooses the names of the pods' ports.
-          ports: [{ name: "client", port, targetPort: port, protocol: "TCP" }],
+          ports: Object.entries(ports).map(([name, port]) => ({ name, port, targetPort: port, protocol: "TCP" })),
         },
       },
       { parent: this },

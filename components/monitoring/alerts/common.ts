@@ -4,6 +4,7 @@ import { usesBarmanCloud, usesCertManager, usesCloudNativePg, usesStrimzi } from
 import { redisBackup } from "../../redis/endpoint.ts";
 import { typesenseBackup } from "../../typesense/endpoint.ts";
 import { jobBackupAge, kafka, layer, missing, ours, postgresqlInUse, typesense, volumes } from "../signals.ts";
+import { expiryWarningDays } from "../../contract/tls.ts";
 import type { Alert } from "./alert.ts";
 
 const typesenseAlert: Alert = {
@@ -41,10 +42,21 @@ const backupAlert = (ages: ReturnType<typeof backupAges>): Alert => ({
 });
 
 /**
- * When certificates end, in seconds since 1970, and the days before that by which their operator has renewed them. Those that are
+ * When certificates end, in seconds since 1970, and the days before that by which they should have been renewed. Those that are
  * given as files have no metric.
  */
-const certificates = (settings: Settings): readonly (readonly [end: string, days: number])[] => [
+const certificates = (
+  settings: Settings,
+  tlsExpires: string | undefined,
+): readonly (readonly [end: string, days: number])[] => [
+  ...(tlsExpires === undefined
+    ? []
+    : [
+        [
+          `label_replace(vector(${Date.parse(tlsExpires) / 1000}), "name", "nx-tls", "", "")`,
+          expiryWarningDays,
+        ] as const,
+      ]),
   ...(usesCertManager(settings)
     ? // By name: Prometheus may move the certificate's namespace to `exported_namespace`.
       [['certmanager_certificate_expiration_timestamp_seconds{name=~"barman-cloud-(client|server)"}', 10] as const]
@@ -54,13 +66,16 @@ const certificates = (settings: Settings): readonly (readonly [end: string, days
     : []),
 ];
 
-const certificateAlert = (ends: ReturnType<typeof certificates>): Alert => ({
+const certificateAlert = (ends: ReturnType<typeof certificates>, { tls }: Settings): Alert => ({
   name: "BanaCertificateExpires",
   summary: "A certificate expires in {{ $value | humanizeDuration }} and has not been renewed",
   expr: ends.map(([end, days]) => `${end} - time() < ${days * 86_400}`).join(" or "),
   for: "1h",
   severity: "warning",
-  command: "kubectl get certificates.cert-manager.io --all-namespaces",
+  command:
+    tls.mode === "off"
+      ? "kubectl get certificates.cert-manager.io --all-namespaces"
+      : "kubectl --namespace nx-persistent get configmap nx-tls --output yaml",
   section: "An expired certificate",
 });
 
@@ -79,9 +94,9 @@ const sources = (settings: Settings): readonly string[] => [
 const named = (metric: string) => `label_replace(${missing(metric)}, "metric", "${metric}", "", "")`;
 
 /** Alerts that belong to no single store. */
-export function commonAlerts(settings: Settings): readonly Alert[] {
+export function commonAlerts(settings: Settings, tlsExpires?: string): readonly Alert[] {
   const ages = backupAges(settings);
-  const ends = certificates(settings);
+  const ends = certificates(settings, tlsExpires);
   return [
     typesenseAlert,
     ...(ages.length > 0 ? [backupAlert(ages)] : []),
@@ -118,7 +133,7 @@ export function commonAlerts(settings: Settings): readonly Alert[] {
       command: "kubectl --namespace {{ $labels.namespace }} logs job/{{ $labels.job_name }} --all-containers --tail 20",
       section: "A failed Job",
     },
-    ...(ends.length > 0 ? [certificateAlert(ends)] : []),
+    ...(ends.length > 0 ? [certificateAlert(ends, settings)] : []),
     {
       name: "BanaMetricsMissing",
       summary: "Prometheus has no {{ $labels.metric }}: alerts that depend on it cannot fire",

@@ -10,7 +10,7 @@ import { redisAlerts } from "./redis.ts";
 import { searchAlerts } from "./search.ts";
 
 /** The alerts that a stack's settings give it, those that are off included. */
-export const alertsOf = (settings: Settings): readonly Alert[] => [
+export const alertsOf = (settings: Settings, tlsExpires?: string): readonly Alert[] => [
   ...ofAllStores({
     postgresql: postgresqlAlerts(settings),
     redis: redisAlerts(settings),
@@ -19,7 +19,7 @@ export const alertsOf = (settings: Settings): readonly Alert[] => [
   }),
   ...placementAlerts(settings),
   ...operatorAlerts(settings),
-  ...commonAlerts(settings),
+  ...commonAlerts(settings, tlsExpires),
 ];
 
 /** A heading's anchor in a page, as GitHub and GitLab make it. */
@@ -38,8 +38,8 @@ const rule = (runbooks: string) => (alert: Alert) => ({
 });
 
 /** A stack's alerts in the format of Prometheus' rules files, which is also that of a PrometheusRule. */
-export function rulesOf(settings: Settings) {
+export function rulesOf(settings: Settings, tlsExpires?: string) {
   const { alerts, runbooks } = settings.monitoring;
-  const on = alertsOf(settings).filter(({ name }) => !alerts.off.includes(name));
+  const on = alertsOf(settings, tlsExpires).filter(({ name }) => !alerts.off.includes(name));
   return { groups: [{ name: "bana-data-layer", rules: on.map(rule(runbooks)) }] };
 }

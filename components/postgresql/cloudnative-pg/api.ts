@@ -65,8 +65,11 @@ export interface ClusterSpec {
   readonly managed: {
     readonly services: { readonly disabledDefaultServices: readonly ("ro" | "r")[] };
   };
-  readonly certificates: { readonly serverAltDNSNames: readonly string[] };
+  readonly certificates:
+    | { readonly serverAltDNSNames: readonly string[] }
+    | { readonly serverTLSSecret: string; readonly serverCASecret: string };
   readonly postgresql: {
+    readonly pg_hba?: readonly string[];
     /** All values are text. */
     readonly parameters: Readonly<Record<string, string>>;
     readonly synchronous?: {

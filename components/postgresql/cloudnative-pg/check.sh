@@ -60,7 +60,7 @@ replicas=$(ask "select application_name || '/' || host(client_addr) from pg_stat
                  where usename = 'streaming_replica' and state = 'streaming'
                    and exists (select from pg_replication_slots where slot_name = 'nx_debezium')")
 for replica in $replicas; do
-  if ! copied=$(PGSSLMODE=require ask_other "${replica#*/}" "select count(*) from pg_replication_slots where slot_name = 'nx_debezium'
+  if ! copied=$(ask_other "${replica#*/}" "select count(*) from pg_replication_slots where slot_name = 'nx_debezium'
       and synced and not temporary and wal_status <> 'lost' and not conflicting" 2>&1); then
     problem "${replica%/*} could not be asked for its copy of Debezium's slot: $(printf '%s' "$copied" | tr '\n' ' ')"
   elif [ "$copied" != 1 ]; then

@@ -16,5 +16,6 @@ ask() {
 # ask_other HOST QUERY: on another server, over the connection that replication uses.
 ask_other() {
   certificate=/controller/certificates/streaming_replica
-  sql --command="$2" "host=$1 user=streaming_replica connect_timeout=3 sslcert=$certificate.crt sslkey=$certificate.key"
+  PGSSLMODE=${PGSSLMODE:-verify-ca} PGSSLROOTCERT=${certificate%/*}/server-ca.crt \
+    sql --command="$2" "host=$1 user=streaming_replica connect_timeout=3 sslcert=$certificate.crt sslkey=$certificate.key"
 }

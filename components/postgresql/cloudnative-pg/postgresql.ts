@@ -135,7 +135,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     };
     const running = planned.filter(({ isStopped }) => !isStopped).map((plan) => make(plan, first));
     // Waits for no cluster: an update may be waiting for one whose primary hangs.
-    new Watchdog({ cluster: settings.active, image: sidecarImage, pool: pools.default }, own);
+    new Watchdog({ cluster: settings.active, image: sidecarImage, pool: pools.default, tlsMode: args.tls?.mode }, own);
     const declared = running.map(({ plan, cluster, ready }) => ({
       plan,
       database: this.#database(plan, cluster, ready),
@@ -197,6 +197,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       storageClass,
       secrets,
       scripts: scriptsName,
+      tlsMode: args.tls?.mode,
       backup: clusterBackup({ name, ...(recovery && { recovery }) }, { archives, appSecret: secrets.app }),
       ...(archives && store && { primaryUpdateMethod: primaryUpdateMethod(store) }),
     });
@@ -248,7 +249,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
   #pooler(
     cluster: string,
     poolMode: "transaction" | "session",
-    { settings, image, pools }: PostgresqlOnCloudNativePgArgs,
+    { settings, image, pools, tls }: PostgresqlOnCloudNativePgArgs,
     dependsOn: readonly pulumi.Input<pulumi.Resource>[],
   ): pulumi.Resource {
     const name = poolersOf(cluster)[poolMode];
@@ -260,6 +261,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       rolePools: rolePools(settings),
       image: image("cloudNativePgPooler"),
       pool: pools.stateful,
+      tls,
     };
     const made = operatorObject<PoolerSpec>("Pooler", name, poolerSpec({ ...common, scripts: scriptsName }), {
       parent: this,

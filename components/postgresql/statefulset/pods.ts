@@ -11,6 +11,8 @@ import {
   vanishedClients,
   walLimits,
 } from "../parameters.ts";
+import { tlsFiles } from "../../contract/tls.ts";
+import type { TlsMode } from "../../settings/tls.ts";
 import { postgresql, primary, replica, server } from "./endpoints.ts";
 
 /** Services, named after the servers that have these roles by default. */
@@ -44,9 +46,10 @@ export interface CredentialSecrets {
 }
 
 /** Departures from the specification; docs/departures.md gives the reasons. */
-const departures = (settings: PostgresqlSettings) => ({
+const departures = (settings: PostgresqlSettings, tlsMode: TlsMode) => ({
   listen_addresses: "*",
-  hba_file: `${scripts}/pg_hba.conf`,
+  hba_file: `${scripts}/${tlsMode === "required" ? "pg_hba-tls" : "pg_hba"}.conf`,
+  ...(tlsMode !== "off" && { ssl: "on", ssl_cert_file: tlsFiles.certificate, ssl_key_file: tlsFiles.key }),
   shared_preload_libraries: preloadedLibraries(settings),
   ...walLimits(settings),
   ...vanishedClients,
@@ -57,11 +60,11 @@ const parameters = (settings: PostgresqlSettings) => {
   return { wal_level, max_wal_senders, max_replication_slots, hot_standby: "on", ...others };
 };
 
-export const primaryArguments = (settings: PostgresqlSettings): string[] =>
-  asArguments({ ...parameters(settings), ...departures(settings), ...declaredParameters(settings) });
+export const primaryArguments = (settings: PostgresqlSettings, tlsMode: TlsMode = "off"): string[] =>
+  asArguments({ ...parameters(settings), ...departures(settings, tlsMode), ...declaredParameters(settings) });
 
 /** The specification's arguments of a replica, then those of the primary: a promoted replica must behave the same. */
-export function replicaArguments(settings: PostgresqlSettings, name: ServerName): string[] {
+export function replicaArguments(settings: PostgresqlSettings, name: ServerName, tlsMode: TlsMode = "off"): string[] {
   const source = {
     host: primaryHost,
     port,
@@ -70,7 +73,8 @@ export function replicaArguments(settings: PostgresqlSettings, name: ServerName)
     dbname: maintenanceDatabase,
     application_name: `${name}-0`,
     passfile: passwordFile,
-    sslmode: "prefer",
+    // Not yet at `offered`: the replica takes each step before its primary.
+    sslmode: tlsMode === "required" ? "verify-full" : "prefer",
     connect_timeout: 5,
   };
   const { hot_standby, shared_buffers, max_connections, ...shared } = parameters(settings);
@@ -80,7 +84,7 @@ export function replicaArguments(settings: PostgresqlSettings, name: ServerName)
     shared_buffers,
     max_connections,
     ...shared,
-    ...departures(settings),
+    ...departures(settings, tlsMode),
     ...declaredParameters(settings),
     primary_slot_name: replicationSlot,
     sync_replication_slots: "on",
@@ -137,13 +141,14 @@ export interface ServerPodArgs {
   readonly settings: PostgresqlSettings;
   readonly image: string;
   readonly pool: NodePool;
+  readonly tlsMode?: TlsMode;
   readonly secrets: CredentialSecrets;
   readonly checksums: PodArgs["checksums"];
 }
 
 /** The pod of the primary. A former standby checks the other server before it is promoted. */
-export function primaryPod({ name, settings, image, pool, secrets, checksums }: ServerPodArgs): PodArgs {
-  const common = { image, args: primaryArguments(settings), resources: settings.primary };
+export function primaryPod({ name, settings, image, pool, secrets, checksums, tlsMode }: ServerPodArgs): PodArgs {
+  const common = { image, args: primaryArguments(settings, tlsMode), resources: settings.primary };
   return {
     ...basePod(pool),
     labels: { ...server(name).pods, ...primary.pods },
@@ -191,10 +196,10 @@ export function primaryPod({ name, settings, image, pool, secrets, checksums }: 
 }
 
 /** The pod of the standby. A former primary steps down. */
-export function replicaPod({ name, settings, image, pool, secrets, checksums }: ServerPodArgs): PodArgs {
+export function replicaPod({ name, settings, image, pool, secrets, checksums, tlsMode }: ServerPodArgs): PodArgs {
   const common = {
     image,
-    args: replicaArguments(settings, name),
+    args: replicaArguments(settings, name, tlsMode),
     resources: settings.replica,
     env: { ...environment, PRIMARY_HOST: primaryHost, PRIMARY_PORT: String(port), REPLICATION_SLOT: replicationSlot },
     mounts: { ...folders.mounts, replication: `${credentials}/replication` },

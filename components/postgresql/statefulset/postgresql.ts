@@ -17,6 +17,7 @@ import { database, roles } from "../names.ts";
 import { timezone } from "../parameters.ts";
 import type { StoreContext } from "../../store/context.ts";
 import { unloggedSession } from "../../store/sql-job.ts";
+import { libpqVerifies } from "../../contract/tls.ts";
 import { postgresql, primary, replica, server } from "./endpoints.ts";
 import { PostgresqlExporters } from "./exporters/exporters.ts";
 import {
@@ -115,6 +116,8 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
 
     const files = {
       ...readFiles(import.meta.dirname, scripts),
+      // Also at `offered`, where a pod of `required` may still restart.
+      ...(args.tls && readFiles(import.meta.dirname, ["pg_hba-tls.conf"])),
       ...readFiles(shared, ["ownership.sql", "primary-problems.sql"]),
       ...unloggedSession(),
     };
@@ -159,6 +162,7 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
         image: args.image("pgbouncer"),
         pool: args.pools.stateful,
         roles: { superuser: this.superuser, app: this.app },
+        tls: args.tls,
         ...(metrics && { metrics }),
       },
       // The pooler used to belong to the layer itself.
@@ -208,7 +212,7 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
 
   #server(
     name: ServerName,
-    { settings: { postgresql: settings }, image, pools, volumeClaims }: PostgresqlArgs,
+    { settings: { postgresql: settings }, image, pools, volumeClaims, tls }: PostgresqlArgs,
     secrets: CredentialSecrets,
     pod: (args: ServerPodArgs) => PodArgs,
     run: Pick<ServerPodArgs, "checksums"> & Pick<StatefulSetArgs, "dependsOn" | "guards" | "running">,
@@ -223,14 +227,18 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
         serviceName: headlessName(name),
         replicas: 1,
         running: run.running,
-        pod: pod({
-          name,
-          settings,
-          image: image("postgresql"),
-          pool: pools.stateful,
-          secrets,
-          checksums: run.checksums,
-        }),
+        pod: {
+          ...pod({
+            name,
+            settings,
+            image: image("postgresql"),
+            pool: pools.stateful,
+            secrets,
+            checksums: run.checksums,
+            tlsMode: tls?.mode,
+          }),
+          tls: tls?.server("postgresql", tls.mode === "required" ? libpqVerifies : {}),
+        },
         volumeClaims,
         volumeSize: settings.storage,
         ...(run.guards && { guards: run.guards }),

@@ -22,7 +22,7 @@ primary() {
 }
 
 primary_address() {
-  printf 'host=%s port=%s user=%s dbname=postgres connect_timeout=5 sslmode=prefer' "$PRIMARY_HOST" "$PRIMARY_PORT" \
+  printf 'host=%s port=%s user=%s dbname=postgres connect_timeout=5' "$PRIMARY_HOST" "$PRIMARY_PORT" \
     "$(cat "$CREDENTIALS/replication/username")"
 }
 

@@ -4,6 +4,8 @@ import { scratch, secretFiles } from "../../kubernetes/pod.ts";
 import type { EnvironmentValue, InitContainerArgs, JobPodArgs } from "../../kubernetes/pod.ts";
 import { scripts, storeContainer, transferPod, uploadContainer, type Transfer } from "../../object-store/transfer.ts";
 import { redis, redisBackup, redisRestore } from "../endpoint.ts";
+import type { TlsMode } from "../../settings/tls.ts";
+import { scriptsTls } from "../tls.ts";
 
 export const backupName = redisBackup.pods["app.kubernetes.io/name"];
 export const restoreName = redisRestore.pods["app.kubernetes.io/name"];
@@ -19,6 +21,8 @@ export interface BackupPodArgs extends Transfer {
   readonly settings: RedisSettings;
   readonly image: string;
   readonly pool: NodePool;
+  /** @default off */
+  readonly tlsMode?: TlsMode;
 }
 
 /** A dump has at most `maxmemory` of each master, and a restore needs little beside it. */
@@ -27,15 +31,17 @@ function space({ masters, maxmemory }: RedisSettings): string {
   return `${mebibytes + 64}Mi`;
 }
 
-const pod = ({ settings, objectStore, pool }: BackupPodArgs, labels: JobPodArgs["labels"]) =>
-  transferPod({
+const pod = ({ settings, objectStore, pool, tlsMode = "off" }: BackupPodArgs, labels: JobPodArgs["labels"]) => ({
+  ...transferPod({
     objectStore,
     labels,
     pool,
     uid: redis.uid,
     scriptsName: backupName,
     volumes: { credentials: secretFiles(redis.secret), backup: scratch(space(settings)) },
-  });
+  }),
+  tls: scriptsTls(tlsMode),
+});
 
 /** A container with Redis's programs. */
 const redisContainer = (

@@ -9,6 +9,7 @@ import { configMap } from "../../kubernetes/objects.ts";
 import { sha256 } from "../../passwords/digest.ts";
 import { redis } from "../endpoint.ts";
 import { jobPod, nodeHosts } from "../pods.ts";
+import type { TlsMode } from "../../settings/tls.ts";
 
 /** A user beside `default`, and what it may do, in the words of `ACL SETUSER`. */
 export interface Login {
@@ -47,10 +48,14 @@ export interface LoginsJobArgs {
   readonly image: string;
   readonly pool: NodePool;
   readonly logins: readonly Login[];
+  readonly tlsMode: TlsMode;
 }
 
 /** The Job that ends when the nodes have these logins, and no former ones. */
-export function loginsJob({ settings, image, pool, logins }: LoginsJobArgs, opts: pulumi.CustomResourceOptions): void {
+export function loginsJob(
+  { settings, image, pool, logins, tlsMode }: LoginsJobArgs,
+  opts: pulumi.CustomResourceOptions,
+): void {
   const { name, namespace } = reconcilers.redis;
   const files = {
     ...readFiles(path.dirname(import.meta.dirname), ["common.sh"]),
@@ -63,6 +68,7 @@ export function loginsJob({ settings, image, pool, logins }: LoginsJobArgs, opts
   const pod = jobPod({
     image,
     pool,
+    tlsMode,
     checksums: { files: checksum(files), logins: declared },
     name: "apply-logins",
     scriptsName: name,

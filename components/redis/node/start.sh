@@ -21,7 +21,7 @@ repoint_peers() {
   [ -s "$conf" ] || return 0
   now=$(awk '{ split($2, at, ","); if (at[2] != "") print at[2] }' "$conf" |
     while read -r host; do echo "$host=$(address "$host")"; done | tr '\n' ' ')
-  repointed=$(awk -v now="$now" -v port="$PORT" '
+  repointed=$(awk -v now="$now" -v ports="$PORT@${BUS_PORT:-$((PORT + 10000))}" '
     BEGIN {
       count = split(now, pairs, " ")
       for (i = 1; i <= count; i++) if (split(pairs[i], pair, "=") == 2 && pair[2] != "") ip[pair[1]] = pair[2]
@@ -30,7 +30,7 @@ repoint_peers() {
       sub(/,shard-id=[0-9a-f]*/, "", $2)
       split($2, at, ",")
       if (at[2] in ip) {
-        $2 = ip[at[2]] ":" port "@" (port + 10000) substr($2, index($2, ","))
+        $2 = ip[at[2]] ":" ports substr($2, index($2, ","))
         sub(/,noaddr/, "", $3)
       }
       print
@@ -45,6 +45,7 @@ write_configuration() {
   (umask 077 && printf '%s %s\n' requirepass "$(quoted "$password")" masterauth "$(quoted "$password")" >"$RUN/redis.conf")
   cat "${0%/*}/min-replicas-to-write" >"$RUN/min-replicas-to-write"
   echo "min-replicas-to-write $(content "$RUN/min-replicas-to-write")" >>"$RUN/redis.conf"
+  [ ! -e "${0%/*}/tls.conf" ] || cat "${0%/*}/tls.conf" >>"$RUN/redis.conf"
   # Cluster clients reach a node before it is ready.
   each_login user >>"$RUN/redis.conf"
   # Unlike any declaration, so that the first probe compares the server with the one that is mounted by then.

@@ -4,6 +4,17 @@
 set -eu
 . "$(dirname "$0")/node.sh"
 
+setting() {
+  myself config get "$1" | tail -n 1
+}
+
+# On the way to `tls.mode: required`, peers that have restarted have only the port with TLS.
+if [ "$(setting tls-cluster)" = yes ]; then
+  tls_port=$(setting tls-port)
+  TLS_CA=$(setting tls-ca-cert-file)
+  PORT=$tls_port
+fi
+
 id=$(myself cluster myid)
 
 role() {

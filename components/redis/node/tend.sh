@@ -12,7 +12,7 @@ while read -r step host known; do
     # CLUSTER MEET sends a known node this node's new address.
     meet)
       ip=$(address "$host")
-      if [ -n "$ip" ] && [ "$ip" != "$known" ]; then myself cluster meet "$ip" "$PORT" </dev/null; fi
+      if [ -n "$ip" ] && [ "$ip" != "$known" ]; then myself cluster meet "$ip" "$PORT" ${BUS_PORT:+"$BUS_PORT"} </dev/null; fi
       ;;
     # A replica that learned its master's new address from another node goes on asking at the old one, and a master without
     # replicas refuses writes (github.com/redis/redis/issues/14633).

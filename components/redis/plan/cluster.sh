@@ -37,7 +37,7 @@ look() {
 # plan [VARIABLE=VALUE]: prints the next steps.
 plan() {
   look | awk -v masters="$(cat "$scripts/masters")" -v replicas="$(cat "$scripts/replicas-per-master")" -v port="$PORT" \
-    -v "${1:-lost=}" -f "$scripts/plan-cluster.awk" -f "$scripts/placement.awk"
+    -v bus="${BUS_PORT:-}" -v "${1:-lost=}" -f "$scripts/plan-cluster.awk" -f "$scripts/placement.awk"
 }
 
 # numbered NUMBER: prints the name of a node, counted from 0.

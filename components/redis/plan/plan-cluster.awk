@@ -2,7 +2,7 @@
 # out the steps can be stopped and started at any point. It never assigns a slot that a node holds to another one, and
 # never has nodes forget a node that may come back. placement.awk has the functions that decide which node replicates which.
 #
-# Variables: masters, replicas (of each master), port; lost: 1 if masters that do not answer will never come back.
+# Variables: masters, replicas (of each master), port, bus (its port, if not the default); lost: 1 if masters that do not answer will never come back.
 # Input:   `-` stands for a value that is not available.
 #          node HOST IP MACHINE STATE LINK DOWN OFFSET KEYS
 #                                             one line per node, numbered from 0; MACHINE is ZONE/NAME, or NAME if the
@@ -148,7 +148,7 @@ function replace_lost(  id, n, m, successor) {
 function meet(  n, m) {
   for (n = 0; n < nodes; n++) for (m = n + 1; m < nodes; m++) {
     # A node that was reset knows nobody, and is known.
-    if (!reaches(n, m) || !(m in meets)) run(n, "cluster meet " ip[m] " " port)
+    if (!reaches(n, m) || !(m in meets)) run(n, "cluster meet " ip[m] " " port (bus ? " " bus : ""))
   }
   finish_planned()
 }

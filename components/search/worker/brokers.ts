@@ -90,9 +90,9 @@ export class KafkaBrokers implements Brokers {
   /** Which broker is asked for metadata: the next one after a failure. */
   #turn = 0;
 
-  constructor({ brokers, mechanism }: Config["kafka"], login: Login) {
+  constructor({ brokers, mechanism, usesTls }: Config["kafka"], login: Login) {
     const sasl = { mechanism: mechanism as SASLOptions["mechanism"], ...login };
-    const options = { sasl, connectTimeout: 3000, requestTimeout: 10_000 };
+    const options = { sasl, ...(usesTls && { tls: {} }), connectTimeout: 3000, requestTimeout: 10_000 };
     this.#bootstrap = brokers.map((address) => parseBroker(address));
     this.#fetching = new ConnectionPool("nx-search-worker", options);
     this.#asking = new ConnectionPool("nx-search-worker", options);

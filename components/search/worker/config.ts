@@ -27,7 +27,12 @@ export interface Config {
     /** Most connections that read rows. */
     readonly connections: number;
   };
-  readonly kafka: { readonly brokers: readonly string[]; readonly mechanism: string; readonly topicPrefix: string };
+  readonly kafka: {
+    readonly brokers: readonly string[];
+    readonly usesTls?: boolean;
+    readonly mechanism: string;
+    readonly topicPrefix: string;
+  };
   /** The URL of each node, and the memory limit of one in bytes. */
   readonly typesense: { readonly nodes: readonly string[]; readonly memoryLimit: number };
   readonly metricsPort: number;

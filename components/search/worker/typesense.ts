@@ -1,5 +1,6 @@
 /** The requests to Typesense. They go to the leader, which has every write that it has confirmed. */
 import { Agent } from "node:http";
+import { Agent as HttpsAgent } from "node:https";
 import { Client, Errors } from "typesense";
 import { stateCollection, type Config, type Declaration } from "./config.ts";
 import { explain, Uncertain, within } from "./errors.ts";
@@ -15,7 +16,7 @@ export interface Access {
 }
 
 /** A client of one node. It repeats nothing: a repeated write could overtake a later one. */
-export const clientOf = (url: string, apiKey: string, seconds: number, httpAgent?: Agent): Client =>
+export const clientOf = (url: string, apiKey: string, seconds: number, agent?: Agent): Client =>
   new Client({
     nodes: [{ url }],
     apiKey,
@@ -23,7 +24,7 @@ export const clientOf = (url: string, apiKey: string, seconds: number, httpAgent
     numRetries: 0,
     retryIntervalSeconds: 0,
     logLevel: "silent",
-    httpAgent,
+    ...(agent instanceof HttpsAgent ? { httpsAgent: agent } : { httpAgent: agent }),
   });
 
 const timeout = 60;
@@ -74,7 +75,7 @@ const ifFound = <Result>(request: Promise<Result>): Promise<Result | undefined> 
 export class TypesenseIndex implements Index {
   readonly #config: Config["typesense"];
   readonly #access: Access;
-  readonly #agent = new Agent({ keepAlive: true, timeout: 20_000 });
+  readonly #agent: Agent;
   readonly #client: Client;
   /** Bounds the connections, and the copies of documents in memory. */
   readonly #inTurn = limited(8);
@@ -103,6 +104,7 @@ export class TypesenseIndex implements Index {
   constructor(config: Config["typesense"], access: Access) {
     this.#config = config;
     this.#access = access;
+    this.#agent = new (access.leader.startsWith("https:") ? HttpsAgent : Agent)({ keepAlive: true, timeout: 20_000 });
     this.#client = clientOf(access.leader, access.key, timeout, this.#agent);
   }
 

@@ -6,6 +6,7 @@
 # PASSWORD   of that server
 # NAME       folder of the snapshot there
 # BACKUP     folder of the copy
+# TLS_CA     file with the CA of that server, if it has TLS
 set -eu
 
 incomplete() {
@@ -13,7 +14,8 @@ incomplete() {
   exit 1
 }
 
-RCLONE_CONFIG_NODE_URL="http://$(cat "$CHOSEN"):$SNAPSHOTS"
+[ -z "${TLS_CA:-}" ] || export RCLONE_CA_CERT="$TLS_CA"
+RCLONE_CONFIG_NODE_URL="http${TLS_CA:+s}://$(cat "$CHOSEN"):$SNAPSHOTS"
 RCLONE_CONFIG_NODE_PASS=$(printf %s "$PASSWORD" | rclone obscure -)
 export RCLONE_CONFIG_NODE_URL RCLONE_CONFIG_NODE_PASS
 rm "$CHOSEN"

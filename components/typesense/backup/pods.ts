@@ -4,6 +4,8 @@ import { podHosts } from "../../kubernetes/stateful-set.ts";
 import { scripts, storeContainer, transferPod, uploadContainer, type Transfer } from "../../object-store/transfer.ts";
 import { claimOf, snapshots, typesense, typesenseBackup, typesenseRestore } from "../endpoint.ts";
 import { backupFolder, data, key, snapshotUser } from "../pods.ts";
+import type { TlsMode } from "../../settings/tls.ts";
+import { tlsFiles, whenRequired } from "../../contract/tls.ts";
 
 export const backupName = typesenseBackup.pods["app.kubernetes.io/name"];
 export const restoreName = typesenseRestore.pods["app.kubernetes.io/name"];
@@ -25,6 +27,8 @@ export interface BackupPodArgs extends Transfer {
   readonly settings: TypesenseSettings;
   readonly image: string;
   readonly pool: NodePool;
+  /** @default off */
+  readonly tlsMode?: TlsMode;
 }
 
 const pod = ({ objectStore, pool }: BackupPodArgs, labels: JobPodArgs["labels"], volumes: JobPodArgs["volumes"]) =>
@@ -67,6 +71,7 @@ export function backupPod(args: BackupPodArgs): JobPodArgs {
   const { backup, storage } = args.settings;
   return {
     ...pod(args, typesenseBackup.pods, { backup: scratch(storage) }),
+    tls: whenRequired(args.tlsMode ?? "off", { TLS_CA: tlsFiles.ca }),
     initContainers: [snapshotContainer(args), fetchContainer(args)],
     container: uploadContainer({ ...args, store, folder, mounts: { backup: folder }, retention: backup.retention }),
   };

@@ -37,9 +37,9 @@ export class ApplicationPod {
     this.#script = outputFiles[0]?.text ?? "";
   }
 
-  /** Starts the pod, and waits until it runs. */
-  async start(): Promise<void> {
-    await apply(manifest(this.#pod));
+  /** Starts the pod with these further variables, and waits until it runs. */
+  async start(variables: Readonly<Record<string, string>> = {}): Promise<void> {
+    await apply(manifest(this.#pod, variables));
     await this.runs();
   }
 
@@ -87,7 +87,7 @@ export class ApplicationPod {
 // a script from standard input imports modules relative to the working directory
 const command = (args: readonly string[]): string[] => ["node", "--input-type=module", "-", ...args];
 
-const manifest = ({ secret, ...metadata }: Named & Place): object => ({
+const manifest = ({ secret, ...metadata }: Named & Place, variables: Readonly<Record<string, string>>): object => ({
   apiVersion: "v1",
   kind: "Pod",
   metadata,
@@ -107,6 +107,7 @@ const manifest = ({ secret, ...metadata }: Named & Place): object => ({
         name: "application",
         image: "local.bana/test-clients:1",
         command: ["sleep", "infinity"],
+        env: Object.entries(variables).map(([name, value]) => ({ name, value })),
         envFrom: [
           { configMapRef: { name: "shared-config", optional: secret !== undefined } },
           { secretRef: { name: secret ?? "nx-shared-secret" } },

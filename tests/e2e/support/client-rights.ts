@@ -1,6 +1,4 @@
 /** The client of docs/parameters-and-clients.md, in a namespace of its own, on either stack. */
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { mandatoryPolicies } from "../../../tools/launcher/pulumi/policy-pack.ts";
 import { ApplicationPod } from "./application-pod.ts";
 import { mergeConfiguration } from "./configuration-file.ts";
@@ -9,8 +7,7 @@ import { apply, get, kubectl, replacePod, type Pod } from "./kubernetes.ts";
 import { launch, tryLaunch } from "./launcher.ts";
 import { blocksOf } from "./page.ts";
 import { secretData } from "./postgresql.ts";
-import { session } from "./session.ts";
-import { configure, planned, pulumi, tryPulumi, unset } from "./stack.ts";
+import { configure, planned, pulumi, takeOverWithEmptyState, tryPulumi, unset } from "./stack.ts";
 
 const namespace = "analytics";
 const secret = { namespace, name: "nx-client-reports" };
@@ -176,12 +173,7 @@ export function describeClientRights({ before, disrupt }: Steps): void {
 
   test("a state that takes the layer over keeps its passwords", async () => {
     const variables = await secretData(secret);
-    const { deployment, version } = JSON.parse(await pulumi("stack", "export")) as { deployment: object; version: 3 };
-    const empty = join(session().stateDir, "empty-state.json");
-    writeFileSync(empty, JSON.stringify({ version, deployment: { ...deployment, resources: [] } }));
-    await pulumi("stack", "import", "--file", empty);
-    const mark = ["configmap", "nx-data-layer", "--namespace=nx-persistent", "--output=jsonpath={.data.state}"];
-    await configure("cluster.takeOver", await kubectl(["get", ...mark]));
+    await takeOverWithEmptyState();
     await up();
     expect(await secretData(secret)).toEqual(variables);
     expect(await logins()).toEqual(accepted);

@@ -28,7 +28,8 @@ export async function redisPodsReady(count: number, not: readonly Pod[] = []): P
 
 /** Runs redis-cli in a pod of the cluster. */
 export async function redisCli(pod: Named, ...args: string[]): Promise<string> {
-  const script = 'REDISCLI_AUTH=$(cat /run/redis/password) exec redis-cli "$@"';
+  const script =
+    'REDISCLI_AUTH=$(cat /run/redis/password) exec redis-cli -p "$PORT" ${TLS_CA:+--tls --cacert "$TLS_CA"} "$@"';
   return (await exec(pod, ["sh", "-c", script, "sh", ...args], { timeout: 30 })).replaceAll("\r", "").trim();
 }
 

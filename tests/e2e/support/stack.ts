@@ -1,6 +1,7 @@
-import { copyFileSync } from "node:fs";
+import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { attempt, type CommandOptions, failure, type Result, succeed } from "./command.ts";
+import { kubectl } from "./kubernetes.ts";
 import { session } from "./session.ts";
 
 /** A step of Pulumi's plan, as `pulumi preview --json` reports it. */
@@ -90,6 +91,16 @@ export function copyOfConfiguration(name: string): string {
   const copy = join(session().stateDir, `Pulumi.${name}.yaml`);
   copyFileSync(session().configFile, copy);
   return copy;
+}
+
+/** Loses the state, and lets the next update take the layer over. */
+export async function takeOverWithEmptyState(): Promise<void> {
+  const { deployment, version } = JSON.parse(await pulumi("stack", "export")) as { deployment: object; version: 3 };
+  const empty = join(session().stateDir, "empty-state.json");
+  writeFileSync(empty, JSON.stringify({ version, deployment: { ...deployment, resources: [] } }));
+  await pulumi("stack", "import", "--file", empty);
+  const mark = ["configmap", "nx-data-layer", "--namespace=nx-persistent", "--output=jsonpath={.data.state}"];
+  await configure("cluster.takeOver", await kubectl(["get", ...mark]));
 }
 
 /** The stack's outputs; `--show-secrets` gives the secret ones in plain text. */

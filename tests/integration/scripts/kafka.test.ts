@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { listenerVariables } from "../../../components/kafka/statefulset/listeners.ts";
 
 const scripts = path.resolve(import.meta.dirname, "../../../components/kafka/statefulset");
 let folder: string;
@@ -180,8 +181,7 @@ describe("a broker's pod", () => {
       DOMAIN: domain,
       CONTROLLERS: "3",
       INTERNAL_PORT: "29092",
-      CLIENT_PORT: "9092",
-      CONTROLLER_PORT: "9093",
+      ...listenerVariables("off"),
       SCRIPTS: at("scripts"),
       DATA: at("data"),
       PROPERTIES: at("server.properties"),
@@ -197,7 +197,7 @@ describe("a broker's pod", () => {
         "node.id=2",
         "process.roles=broker,controller",
         "listeners=INTERNAL://:29092,CLIENT://:9092,CONTROLLER://:9093",
-        `advertised.listeners=INTERNAL://nx-kafka-2.${domain}:29092,CLIENT://nx-kafka-2.${domain}:9092`,
+        `advertised.listeners=INTERNAL://nx-kafka-2.${domain}:29092,CLIENT://nx-kafka-2.${domain}:9092,CONTROLLER://nx-kafka-2.${domain}:9093`,
       ]),
     );
   });

@@ -1,7 +1,7 @@
 import { beforeAll, expect, jest, test } from "@jest/globals";
 import { log } from "../../../components/contract/messages.ts";
 import { choosePlacement } from "../../../components/placement/choose.ts";
-import type { Placed } from "../../../components/placement/rules.ts";
+import { applyPlacement, type Placed } from "../../../components/placement/rules.ts";
 import type { Settings } from "../../../components/settings/index.ts";
 import { clusterWith } from "../program/cluster.ts";
 import { planOf, type Planned } from "./plan.ts";
@@ -60,6 +60,17 @@ test("every replicated Deployment and Pooler must spread over the nodes that tak
         .join() !== "Honor",
   );
   expect(without.map(({ metadata }) => metadata?.name)).toEqual([]);
+});
+
+test("in an elastic pool, they wait for a second node", () => {
+  const topologySpreadConstraints = [
+    { topologyKey: "kubernetes.io/hostname", maxSkew: 1, whenUnsatisfiable: "ScheduleAnyway" },
+  ];
+  const pools = [{ nodeSelector: {}, tolerations: [], elastic: true }];
+  const placed = applyPlacement({ stores: [], pools }, "Deployment", {
+    spec: { replicas: 2, template: { spec: { topologySpreadConstraints } } },
+  });
+  expect(required(placed)).toMatchObject([{ maxSkew: 1, minDomains: 2 }]);
 });
 
 test("budgets let a drain evict a node's pods, and unready pods that have no data", () => {

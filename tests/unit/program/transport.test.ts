@@ -11,7 +11,7 @@ import { pipeline } from "node:stream";
 import { promisify } from "node:util";
 import { stringify } from "yaml";
 import { proxyFor } from "../../../components/cluster/proxy.ts";
-import { certificateAuthority, leafCertificate } from "../../../tools/local/pki/certificate.ts";
+import { certificateAuthority, leafCertificate } from "../../../components/tls/certificate.ts";
 import { clusterWith, type TestObject } from "./cluster.ts";
 import { answerCommand } from "./commands.ts";
 

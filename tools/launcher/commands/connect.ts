@@ -1,4 +1,5 @@
 import { parseArgs } from "node:util";
+import { openClusterApi } from "../../../components/cluster/api.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
 import { contextOf } from "../cluster/contexts.ts";
 import { forward, loginOf, type Kubectl } from "../cluster/kubectl.ts";
@@ -8,8 +9,8 @@ import { httpClient } from "../connect/http-client.ts";
 import { runningCluster } from "../pulumi/environment.ts";
 import { onPath } from "../programs.ts";
 import { hasMonitoring } from "../pulumi/monitoring.ts";
-import { connectionsOf } from "../pulumi/stores.ts";
-import { commandHint, type Target } from "../pulumi/target.ts";
+import { clusterOf, connectionsOf } from "../pulumi/stores.ts";
+import { commandHint, startHint, type Target } from "../pulumi/target.ts";
 import { print, printError } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
 
@@ -22,7 +23,7 @@ export async function connectCommand(target: Target, args: readonly string[]): P
   if (portForward) return forwardUntilInterrupted(kubectl, connection);
   const { client, protocol } = connection;
   if (client !== undefined) return runClient(kubectl, connection, client, clientArgs);
-  if (protocol === "http") return sendRequests(kubectl, connection, clientArgs);
+  if (protocol === "http") return sendRequests(target, kubectl, connection, clientArgs);
   const advice = commandHint(target, "connect", name, "--port-forward");
   throw new UsageError(`${connection.title} has no client in its pods. Use: ${advice}`);
 }
@@ -66,13 +67,32 @@ export async function kubectlFor(target: Target): Promise<Kubectl> {
   return { program: kubectl, cluster: ["--kubeconfig", kubeconfig], env: process.env };
 }
 
-async function sendRequests(kubectl: Kubectl, connection: Connection, args: readonly string[]): Promise<number> {
+async function caOf(target: Target, { ca, namespace }: Connection): Promise<string | undefined> {
+  if (ca === undefined) return undefined;
+  const reference = { apiVersion: "v1", kind: "ConfigMap", metadata: { namespace, name: ca.configMap } };
+  const found = (await openClusterApi(clusterOf(target)).read<{ data?: Record<string, string> }>(reference))?.data?.[
+    ca.key
+  ];
+  if (found) return found;
+  throw new Error(`ConfigMap ${namespace}/${ca.configMap} has no ${ca.key}. Repair it with: ${startHint(target)}`);
+}
+
+async function sendRequests(
+  target: Target,
+  kubectl: Kubectl,
+  connection: Connection,
+  args: readonly string[],
+): Promise<number> {
   const { name, credential } = connection;
   const headers =
     credential?.header === undefined ? {} : { [credential.header]: (await loginOf(kubectl, credential)).password };
+  const ca = await caOf(target, connection);
   const forwarded = await forward(kubectl, connection);
   try {
-    return await httpClient({ name, origin: `http://127.0.0.1:${forwarded.port}`, headers }, args);
+    return await httpClient(
+      { name, origin: `${ca ? "https" : "http"}://127.0.0.1:${forwarded.port}`, headers, ca },
+      args,
+    );
   } finally {
     forwarded.stop();
   }
@@ -97,13 +117,14 @@ export async function forwardUntilInterrupted(kubectl: Kubectl, connection: Conn
 
 /** What a client needs to connect to the forwarded port. */
 function connectionDetails(connection: Connection, port: number, username: string | undefined): string {
-  const { namespace, service, credential, redirectsToNodes } = connection;
+  const { namespace, service, credential, ca, redirectsToNodes } = connection;
   return [
     `address   127.0.0.1:${port}, forwarded to ${service}.${namespace} until you press Ctrl-C`,
     ...(username === undefined ? [] : [`user      ${username}`]),
     credential === undefined
       ? "password  none required"
       : `password  key ${credential.keys.password} of Secret ${credential.namespace}/${credential.secret}`,
+    ...(ca ? [`TLS       required; the CA is key ${ca.key} of ConfigMap ${namespace}/${ca.configMap}`] : []),
     ...(redirectsToNodes
       ? ["The port leads to one node only. It redirects clients to nodes whose names resolve only in the cluster."]
       : []),

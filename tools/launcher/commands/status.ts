@@ -2,6 +2,7 @@ import type { V1Node } from "@kubernetes/client-node";
 import { openClusterApi, type ClusterApi, type List } from "../../../components/cluster/api.ts";
 import { hostAndPort } from "../../../components/contract/address.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
+import { daysLeft, expiryWarningDays, tlsRecord, type TlsRecord } from "../../../components/contract/tls.ts";
 import { namespace as postgresql } from "../../../components/postgresql/cloudnative-pg/names.ts";
 import { searchWorkers } from "../../../components/search/endpoint.ts";
 import { workers } from "../../../components/search/pods.ts";
@@ -185,6 +186,16 @@ function clusterChecks(target: Target, api: ClusterApi): Promise<Report>[] {
       const reports = (await readJobBackups(api)).flatMap((known) => jobReports(known, Date.now(), hint));
       const late = reports.flatMap((report) => report.problems.map((problem) => `${report.store}: ${problem}`));
       return problems("backups  failing", late);
+    }),
+    check("tls", async () => {
+      const { data } =
+        (await api.read<{ data: TlsRecord }>({ apiVersion: "v1", kind: "ConfigMap", metadata: tlsRecord })) ?? {};
+      if (data === undefined) return joined([]);
+      const [days, end] = [daysLeft(data), `the servers' certificates are valid until ${data.expires}`];
+      if (days > expiryWarningDays) return { ...problems(`tls      ${data.mode}`, [end]), isWell: true };
+      return problems(`tls      ${days > 0 ? "expiring" : "expired"}`, [
+        `${end}. Renew them with: ${startHint(target)}`,
+      ]);
     }),
     check("alert", async () =>
       problems("alert    firing", hasMonitoring(target) ? await firingAlerts(await kubectlFor(target)) : []),

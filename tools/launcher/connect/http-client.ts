@@ -1,4 +1,7 @@
+import http from "node:http";
+import https from "node:https";
 import { createInterface } from "node:readline/promises";
+import { text } from "node:stream/consumers";
 import { print, printData, printError } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
 import { indentJson } from "./indent-json.ts";
@@ -7,6 +10,8 @@ export interface HttpServer {
   /** For the prompt. */
   readonly name: string;
   readonly origin: string;
+  /** For HTTPS: the certificate of the server's CA, in PEM. */
+  readonly ca?: string | undefined;
   /** Headers of each request, such as the API key. */
   readonly headers: Readonly<Record<string, string>>;
 }
@@ -15,30 +20,43 @@ const requestSyntax = "METHOD PATH [BODY], for example: GET /collections";
 
 /** Sends a request, prints the response body, and returns whether the status was 2xx. */
 async function sendRequest(
-  { origin, headers }: HttpServer,
+  { origin, headers, ca }: HttpServer,
   [method = "", path = "", ...body]: readonly string[],
 ): Promise<boolean> {
   if (!/^[A-Z]+$/.test(method) || !/^\/(?![/\\])/.test(path))
     throw new UsageError(`Invalid request. Use: ${requestSyntax}`);
   try {
-    const response = await fetch(origin + path, { method, headers, ...(body.length > 0 && { body: body.join(" ") }) });
-    await printBody(response);
-    if (!response.ok) printError(`${response.status} ${response.statusText}`);
-    return response.ok;
-  } catch (error) {
-    const { message, cause } = error as Error;
-    throw new Error(`${method} ${path} got no complete answer: ${cause instanceof Error ? cause.message : message}`, {
-      cause: error,
+    const content = body.join(" ");
+    const options = {
+      method,
+      ca,
+      headers: {
+        ...headers,
+        ...(content && { "content-length": Buffer.byteLength(content), "content-type": "text/plain;charset=UTF-8" }),
+      },
+    };
+    // `fetch` has no option for a CA.
+    const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
+      (ca ? https : http)
+        .request(origin + path, options, resolve)
+        .on("error", reject)
+        .end(content);
     });
+    await printBody(response);
+    const { statusCode = 0, statusMessage = "" } = response;
+    if (statusCode >= 300) printError(`${statusCode} ${statusMessage}`);
+    return statusCode < 300;
+  } catch (cause) {
+    throw new Error(`${method} ${path} got no complete answer: ${(cause as Error).message}`, { cause });
   }
 }
 
 /** Indents JSON. Passes anything else on as it arrives: an export can be larger than memory. */
-async function printBody(response: Response): Promise<void> {
-  const isJson = response.headers.get("content-type")?.startsWith("application/json");
-  const parts = isJson ? [indentJson(await response.text())] : response.body?.pipeThrough(new TextDecoderStream());
+async function printBody(response: http.IncomingMessage): Promise<void> {
+  const isJson = response.headers["content-type"]?.startsWith("application/json");
+  const parts = isJson ? [indentJson(await text(response))] : (response.setEncoding("utf8") as AsyncIterable<string>);
   let last = "\n";
-  for await (last of parts ?? []) await printData(last);
+  for await (last of parts) await printData(last);
   if (!last.endsWith("\n")) await printData("\n");
 }
 

@@ -17,7 +17,7 @@ if [ -f "$strimzi" ]; then
   } >"$KAFKA_CLIENT.$$"
   mv "$KAFKA_CLIENT.$$" "$KAFKA_CLIENT"
 else
-  export KAFKA="localhost:$INTERNAL_PORT" KAFKA_CLIENT=
+  export KAFKA="localhost:${TOOLS_PORT:-$INTERNAL_PORT}" KAFKA_CLIENT="${CLIENT_CONFIG:-}"
 fi
 
 if [ $# -eq 0 ]; then

@@ -2,4 +2,4 @@
 # shellcheck shell=sh
 REDISCLI_AUTH=$(cat "$CREDENTIALS/REDIS_PASSWORD")
 export REDISCLI_AUTH REDISCLI_HISTFILE=/dev/null
-exec redis-cli -c -p "$PORT" "$@"
+exec redis-cli -c -p "$PORT" ${TLS_CA:+--tls --cacert "$TLS_CA"} "$@"

@@ -8,6 +8,8 @@ import { disruptionBudget } from "../../../kubernetes/objects.ts";
 import { configFiles, restrictedPod, withFastEviction, type PodArgs } from "../../../kubernetes/pod.ts";
 import { database, watchdog } from "../endpoints.ts";
 import { primaryHostOf } from "../names.ts";
+import { trustedCa } from "../../../contract/tls.ts";
+import type { TlsMode } from "../../../settings/tls.ts";
 
 const name = watchdog.pods["app.kubernetes.io/name"];
 const { namespace } = watchdog;
@@ -37,6 +39,8 @@ export interface WatchdogArgs {
   /** Image with Python 3 and psycopg2. */
   readonly image: string;
   readonly pool: NodePool;
+  /** @default off */
+  readonly tlsMode?: TlsMode;
 }
 
 /** Only what the scripts do: they find a failed primary, and delete its pod. */
@@ -51,7 +55,10 @@ const certificates = (secretName: string, keys: readonly string[]) => ({
   secret: { secretName, defaultMode: 0o440, optional: true, items: keys.map((key) => ({ key, path: key })) },
 });
 
-const pod = ({ cluster, image, pool }: WatchdogArgs, files: Readonly<Record<string, string>>): PodArgs => {
+const pod = (
+  { cluster, image, pool, tlsMode = "off" }: WatchdogArgs,
+  files: Readonly<Record<string, string>>,
+): PodArgs => {
   const port = portName(watchdog, "probes");
   return {
     labels: watchdog.pods,
@@ -64,7 +71,7 @@ const pod = ({ cluster, image, pool }: WatchdogArgs, files: Readonly<Record<stri
     spread: watchdog.pods,
     volumes: {
       scripts: configFiles(name),
-      authority: certificates(`${cluster}-ca`, ["ca.crt"]),
+      authority: tlsMode === "off" ? certificates(`${cluster}-ca`, ["ca.crt"]) : configFiles(trustedCa.configMap),
       certificate: certificates(`${cluster}-replication`, ["tls.crt", "tls.key"]),
     },
     initContainers: [],

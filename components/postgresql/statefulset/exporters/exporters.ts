@@ -10,6 +10,7 @@ import type { RoleSecret } from "../../../passwords/role-secret.ts";
 import { database } from "../../names.ts";
 import type { StoreContext } from "../../../store/context.ts";
 import { sqlJob } from "../../../store/sql-job.ts";
+import { tlsFiles, whenRequired } from "../../../contract/tls.ts";
 import { metricsInit, pgbouncerExporter, postgresqlExporter } from "./endpoints.ts";
 
 const job = "nx-postgresql-metrics-init";
@@ -36,6 +37,8 @@ export class PostgresqlExporters extends pulumi.ComponentResource {
     const { exporters: settings, image } = args;
     const { primary, pooled, primaryReady } = args.postgresql;
     const own = { parent: this };
+    const tls = whenRequired(args.settings.tls.mode);
+    const ssl = tls ? `sslmode=verify-full&sslrootcert=${tlsFiles.ca}` : "sslmode=disable";
     const checksums = { login: args.login.checksum };
     const files = readFiles(import.meta.dirname, ["role.sql"]);
     // A Job and no part of the primary's start, which would restart it when monitoring is switched on.
@@ -58,6 +61,7 @@ export class PostgresqlExporters extends pulumi.ComponentResource {
       {
         endpoint: postgresqlExporter,
         settings,
+        tls,
         image: image("postgresqlExporter"),
         checksums: { ...checksums, files: checksum(queries) },
         volumes: { "/queries": configFiles(queriesName) },
@@ -68,7 +72,7 @@ export class PostgresqlExporters extends pulumi.ComponentResource {
         ],
         env: {
           ...login(args.login, "DATA_SOURCE_USER", "DATA_SOURCE_PASS"),
-          DATA_SOURCE_URI: `${hostAndPort(primary)}/${database}?sslmode=disable&search_path=pg_catalog`,
+          DATA_SOURCE_URI: `${hostAndPort(primary)}/${database}?${ssl}&search_path=pg_catalog`,
         },
       },
       { ...own, dependsOn: [ready, config] },
@@ -78,12 +82,13 @@ export class PostgresqlExporters extends pulumi.ComponentResource {
       {
         endpoint: pgbouncerExporter,
         settings,
+        tls,
         image: image("pgbouncerExporter"),
         checksums,
         env: {
           ...login(args.login, "LOGIN", "PASSWORD"),
           // Kubernetes expands the names.
-          PGBOUNCER_EXPORTER_CONNECTION_STRING: `postgres://$(LOGIN):$(PASSWORD)@${hostAndPort(pooled)}/pgbouncer?sslmode=disable`,
+          PGBOUNCER_EXPORTER_CONNECTION_STRING: `postgres://$(LOGIN):$(PASSWORD)@${hostAndPort(pooled)}/pgbouncer?${ssl}`,
         },
       },
       { ...own, dependsOn: args.pooler },

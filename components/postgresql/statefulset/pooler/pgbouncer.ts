@@ -9,8 +9,9 @@ import { restrictedPod } from "../../../kubernetes/pod.ts";
 import { service } from "../../../kubernetes/service.ts";
 import type { RoleSecret } from "../../../passwords/role-secret.ts";
 import { database, sessionDatabase } from "../../names.ts";
+import { libpqVerifies, type LayerTls } from "../../../contract/tls.ts";
 import { pgbouncer } from "./endpoint.ts";
-import { iniFile, pgbouncerPod, poolerCheck } from "./pods.ts";
+import { iniFile, pgbouncerPod, poolerCheck, tlsLines } from "./pods.ts";
 
 export interface PgBouncerArgs {
   readonly settings: PgBouncerSettings;
@@ -20,6 +21,7 @@ export interface PgBouncerArgs {
   readonly pool: NodePool;
   /** Roles that the pooler knows without asking the server. */
   readonly roles: { readonly superuser: RoleSecret; readonly app: RoleSecret };
+  readonly tls?: LayerTls | undefined;
   /** Login that can read the pooler's statistics. @default none */
   readonly metrics?: RoleSecret;
 }
@@ -34,7 +36,7 @@ export class PgBouncer extends pulumi.ComponentResource {
 
   constructor(name: string, args: PgBouncerArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:PgBouncer", name, {}, opts);
-    const { settings, image, pool, roles, metrics } = args;
+    const { settings, image, pool, roles, metrics, tls } = args;
     const own = { parent: this };
     const metadata = metadataOf(pgbouncer.name, pgbouncer);
 
@@ -47,7 +49,8 @@ export class PgBouncer extends pulumi.ComponentResource {
       "check.sh",
       "stop.sh",
     ]);
-    const files = { ...scripts, "pgbouncer.ini": iniFile(template, settings, metrics?.username, args.rolePools) };
+    const ini = iniFile(template, settings, metrics?.username, args.rolePools) + (tls ? tlsLines(tls.mode) : "");
+    const files = { ...scripts, "pgbouncer.ini": ini };
     const config = configMap(pgbouncer.name, pgbouncer, files, own);
 
     const pod = pgbouncerPod({
@@ -76,7 +79,10 @@ export class PgBouncer extends pulumi.ComponentResource {
           strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
           // A new pod becomes ready when it can log in to the primary, which may still be recovering or restarting.
           progressDeadlineSeconds: 1800,
-          template: restrictedPod(pod),
+          template: restrictedPod({
+            ...pod,
+            tls: tls?.server("postgresql", tls.mode === "required" ? libpqVerifies : {}),
+          }),
         },
       },
       {

@@ -5,6 +5,8 @@ import { configFiles, inMemory, secretFiles, withFastEviction, type PodArgs } fr
 import { database, roles, sessionDatabase } from "../../names.ts";
 import { primary } from "../endpoints.ts";
 import { primaryHost } from "../pods.ts";
+import { tlsFiles } from "../../../contract/tls.ts";
+import type { TlsMode } from "../../../settings/tls.ts";
 import { pgbouncer } from "./endpoint.ts";
 
 /** UID and GID of `postgres` in the image. */
@@ -66,6 +68,18 @@ export function iniFile(
   const perRole = rolePools ? `max_user_client_connections = ${Math.ceil(settings.maxClientConnections * 0.8)}\n` : "";
   return filled + perRole + statistics;
 }
+
+/** What `offered` and `required` add to pgbouncer.ini. */
+export const tlsLines = (mode: TlsMode): string =>
+  Object.entries({
+    client_tls_sslmode: mode === "required" ? "require" : "prefer",
+    client_tls_cert_file: tlsFiles.certificate,
+    client_tls_key_file: tlsFiles.key,
+    server_tls_sslmode: mode === "required" ? "verify-full" : "prefer",
+    server_tls_ca_file: tlsFiles.ca,
+  })
+    .map(([name, value]) => `${name} = ${value}\n`)
+    .join("");
 
 /** Command in the pooler's container that prints what is wrong with it. */
 export const poolerCheck = ["sh", `${config}/check.sh`];

@@ -6,6 +6,7 @@ import { execFileSync, spawn } from "node:child_process";
 import { connect, Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
+import tls from "node:tls";
 import { Cluster } from "ioredis";
 import { Kafka, logLevel, Partitioners } from "kafkajs";
 import pg from "pg";
@@ -45,8 +46,8 @@ const producer = new Kafka({
   logLevel: logLevel.NOTHING,
   retry: { maxRetryTime: 1000 },
   // docs/clients.md explains this.
-  socketFactory: ({ host, port, onConnect }) => {
-    const socket = connect({ host, port }, onConnect).setTimeout(timeout);
+  socketFactory: ({ host, port, ssl, onConnect }) => {
+    const socket = (ssl ? tls.connect : connect)({ host, port, ...ssl }, onConnect).setTimeout(timeout);
     const end = socket.end.bind(socket);
     socket.end = () => (socket.connecting ? socket : end());
     return socket.on("timeout", () => socket.emit("end"));
@@ -62,9 +63,15 @@ const consuming = (name) => [
 ];
 
 async function typesense(path, body) {
+  const { env } = process;
+  const tried = env.APP_ENV_TYPESENSE_PROTOCOL;
   const response = await fetchTypesense(`/collections${path}`, {
     ...(body && { method: "POST", body: JSON.stringify(body) }),
     signal: AbortSignal.timeout(timeout),
+  }).catch((error) => {
+    // A step of tls.mode changes the protocol of the port.
+    if (env.APP_ENV_TLS_CA) env.APP_ENV_TYPESENSE_PROTOCOL = tried === "http" ? "https" : "http";
+    throw error;
   });
   const text = await response.text();
   // 409: it exists already.

@@ -54,11 +54,11 @@ export class Writers {
   }
 
   /** Needs a stack that was deployed after {@link configureWriters}. Resolves when every stream flows. */
-  async start(): Promise<void> {
+  async start(variables: Readonly<Record<string, string>> = {}): Promise<void> {
     await this.#sql(`set role nx_seller_operator;
       create table if not exists public.acknowledged (id bigint primary key);
       create or replace view public.acknowledged_documents as select id, id as number from public.acknowledged`);
-    await this.#pod.start();
+    await this.#pod.start(variables);
     this.#pod.stream(["write"], {
       onLine: (line) => {
         const { stream, id, error } = JSON.parse(line) as { stream: Stream; id: number; error?: string };
@@ -68,6 +68,12 @@ export class Writers {
       onErrorLine: (line) => (this.#lastErrors["stderr"] = `${this.#lastErrors["stderr"] ?? ""}\n${line}`.slice(-1000)),
     });
     await this.flow();
+  }
+
+  /** As an application restarts, to read its variables again. What was acknowledged still counts. */
+  async restart(variables: Readonly<Record<string, string>> = {}): Promise<void> {
+    await this.remove();
+    await this.start(variables);
   }
 
   remove(): Promise<void> {

@@ -5,7 +5,7 @@ import {
   type KeyPair,
   leafCertificate,
   selfSignedCertificate,
-} from "../../../../tools/local/pki/certificate.ts";
+} from "../../../../components/tls/certificate.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 let authority: KeyPair;

@@ -32,16 +32,16 @@ const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
 const { cRLSign, digitalSignature, keyCertSign } = x509.KeyUsageFlags;
 const CRITICAL = true;
 
-/** A self-signed certificate authority, valid for ten years. */
-export const certificateAuthority = (commonName: string): Promise<KeyPair> =>
-  issue({ commonName }, CA_YEARS, [
+/** A self-signed certificate authority. */
+export const certificateAuthority = (commonName: string, years = CA_YEARS): Promise<KeyPair> =>
+  issue({ commonName }, years, [
     new x509.BasicConstraintsExtension(true, 0, CRITICAL),
     new x509.KeyUsagesExtension(keyCertSign | cRLSign | digitalSignature, CRITICAL),
   ]);
 
-/** A server or client certificate, or both, signed by `authority` and valid for one year. */
-export const leafCertificate = (authority: KeyPair, request: LeafRequest): Promise<KeyPair> =>
-  issue(request, LEAF_YEARS, leafExtensions(request), authority);
+/** A server or client certificate, or both, signed by `authority`. */
+export const leafCertificate = (authority: KeyPair, request: LeafRequest, years = LEAF_YEARS): Promise<KeyPair> =>
+  issue(request, years, leafExtensions(request), authority);
 
 /** The same certificate without an authority, for peers that trust exactly this one. */
 export const selfSignedCertificate = (request: LeafRequest): Promise<KeyPair> =>

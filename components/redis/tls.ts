@@ -1,0 +1,68 @@
+/** The cluster bus has one port, with TLS or without. Restarts alone would split it, so all running nodes switch first. */
+import * as pulumi from "@pulumi/pulumi";
+import { withLabels, type ClusterApi } from "../cluster/api.ts";
+import type { PodStatus } from "../cluster/container-problems.ts";
+import { log } from "../contract/messages.ts";
+import { modeAnnotation, tlsFiles, tlsPort, whenRequired, type PodTls } from "../contract/tls.ts";
+import type { Files } from "../kubernetes/config-files.ts";
+import type { TlsMode } from "../settings/tls.ts";
+import { readLostPods } from "../update/lost-pods.ts";
+import type { Workload } from "../update/obstacles.ts";
+import { redis } from "./endpoint.ts";
+
+const [port, bus] = [tlsPort(redis.port), redis.ports["cluster-bus"]];
+
+/** Options of redis-server at `offered` and `required`. */
+export const tlsOptions = {
+  "tls-port": port,
+  "cluster-port": bus,
+  "tls-cert-file": tlsFiles.certificate,
+  "tls-key-file": tlsFiles.key,
+  "tls-ca-cert-file": tlsFiles.ca,
+  "tls-auth-clients": "no",
+};
+
+/** For the scripts: see common.sh. */
+export const scriptsTls = (mode: TlsMode): PodTls | undefined =>
+  whenRequired(mode, { PORT: String(port), BUS_PORT: String(bus), TLS_CA: tlsFiles.ca });
+
+/** In order. Nodes that differ in `tls-cluster` swap each other's two ports, which is harmless while these are announced as equal. */
+const steps = {
+  required: ["tls-replication yes", `cluster-announce-port ${port}`, "tls-cluster yes"],
+  offered: [`port ${redis.port}`, "tls-cluster no", "cluster-announce-port 0"],
+};
+
+/** A file and no arguments, so that a pod of the former mode that restarts after the switch joins the others. */
+export const busFile = (mode: TlsMode): Files =>
+  mode === "required" ? { "tls.conf": [...steps.required, "port 0\n"].join("\n") } : {};
+
+type Inputs = Workload & { readonly data?: Files };
+
+const isRequired = ({ data, spec }: Inputs) =>
+  data ? "tls.conf" in data : spec?.template?.metadata?.annotations?.[modeAnnotation] === "required";
+
+export async function switchBus(api: ClusterApi, mode: keyof typeof steps): Promise<void> {
+  const { namespace } = redis;
+  const pods = await api.pods<PodStatus>(namespace, withLabels(redis.pods));
+  const lost = await readLostPods(api, pods);
+  const running = pods.filter(
+    ({ metadata, status }) =>
+      !lost.has(metadata.name) &&
+      !metadata.deletionTimestamp &&
+      status?.containerStatuses?.some(({ state }) => state?.running),
+  );
+  await log.info(`switching the cluster bus of Redis to tls.mode ${mode}`);
+  for (const step of steps[mode]) {
+    const command = { purpose: `set ${step}`, argv: ["sh", "/scripts/configure.sh", ...step.split(" ")] };
+    await Promise.all(
+      running.map(({ metadata }) => api.execute({ namespace, pod: metadata.name, container: "redis" }, command)),
+    );
+  }
+}
+
+/** Runs after the ConfigMap and again before the StatefulSet: one of them changes, whichever way an interrupted step goes on. */
+export const switchingBus = (api: ClusterApi): pulumi.ResourceHook =>
+  new pulumi.ResourceHook("switch-redis-bus", async ({ oldInputs, newInputs }) => {
+    const [before, after] = [isRequired(oldInputs as Inputs), isRequired(newInputs as Inputs)];
+    if (before !== after) await switchBus(api, after ? "required" : "offered");
+  });

@@ -1,0 +1,31 @@
+import * as z from "zod";
+import { count } from "./fields.ts";
+
+/** In the order of their steps. */
+export const tlsModes = ["off", "offered", "required"] as const;
+export type TlsMode = (typeof tlsModes)[number];
+
+export const tls = z.strictObject({
+  mode: z
+    .enum(tlsModes)
+    .describe(
+      "`offered` adds TLS beside clear text; `required` closes clear text. A running layer takes one step per update",
+    )
+    .default("off"),
+  keyVersion: count(1, 1_000_000)
+    .describe("Increase it to replace the servers' keys and certificates with the next `pulumi up`. The CA stays")
+    .default(1),
+});
+
+export function tlsCannotBeBypassed(
+  given: { readonly tls: z.output<typeof tls>; readonly cluster: { readonly clientPorts: string } },
+  context: z.RefinementCtx,
+): void {
+  if (given.tls.mode !== "required" || given.cluster.clientPorts === "authenticated") return;
+  context.addIssue({
+    code: "custom",
+    path: ["cluster", "clientPorts"],
+    message: "opens the stores' internal ports to applications, which could bypass tls.mode required",
+    params: { suggestion: "authenticated" },
+  });
+}

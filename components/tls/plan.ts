@@ -1,0 +1,111 @@
+/** Compares the setting `tls` with what the servers have. Only reads. */
+import type { ClusterApi } from "../cluster/api.ts";
+import type { PodStatus } from "../cluster/container-problems.ts";
+import { log, Refusal } from "../contract/messages.ts";
+import { daysLeft, modeAnnotation, tlsRecord, tlsSecretOf, trustedCa, type TlsRecord } from "../contract/tls.ts";
+import type { LiveLayer } from "../ownership/live-layer.ts";
+import { setCommand } from "../settings/commands.ts";
+import type { Settings } from "../settings/index.ts";
+import { tlsModes, type TlsMode } from "../settings/tls.ts";
+import { readDownPods } from "../update/lost-pods.ts";
+import type { Workload } from "../update/obstacles.ts";
+import type { KeyPair } from "./certificate.ts";
+import { authoritySecret, lifetimeYears, servers, stores } from "./servers.ts";
+import { refusalOfJump, warningOfLimits, warningOfStep } from "./steps.ts";
+
+export interface TlsPlan {
+  /** Whether no update has reached this mode yet. */
+  readonly isStep?: boolean;
+  /** Why this update issues new certificates for the servers. Peers refuse `invalid` ones. */
+  readonly renewal?: "due" | "invalid" | undefined;
+  /** Of a layer that is taken over, by the names of their Secrets. */
+  readonly adopted?: Readonly<Record<string, KeyPair | undefined>>;
+}
+
+type Found = Pick<LiveLayer, "read" | "former">;
+
+/** @throws Refusal if the servers cannot take the step to the declared mode */
+export async function planTls(api: ClusterApi, found: Found, settings: Settings): Promise<TlsPlan> {
+  const { mode } = settings.tls;
+  const configMap = (name: string) =>
+    found.read({ apiVersion: "v1", kind: "ConfigMap", metadata: { ...tlsRecord, name } });
+  if (mode === "off" && !(await configMap(trustedCa.configMap))) return {};
+  const [{ running, away }, recorded] = await Promise.all([readServers(api), configMap(tlsRecord.name)]);
+  const refusal = refusalOfJump(running, mode);
+  if (refusal !== undefined) throw new Refusal(refusal);
+  const [first] = running;
+  if (away !== undefined && first !== undefined && !running.includes(mode)) {
+    throw new Refusal(
+      `tls.mode cannot change while a server is away: ${away}. Nothing was changed. ` +
+        `Bring the node back or replace it. To apply other changes now: ${setCommand("tls.mode", first)}`,
+    );
+  }
+  for (const warning of running.flatMap((from) => warningOfStep(from, settings) ?? [])) await log.warn(warning);
+  if (mode === "off") return {};
+  if (mode === "required") await log.warn(warningOfLimits(settings));
+  const record = recorded?.["data"] as TlsRecord | undefined;
+  const plan = { isStep: record?.mode !== mode, renewal: record && (await renewalOf(record, away)) };
+  if (!found.former) return plan;
+  const adopted = await readKeyPairs(api);
+  if (adopted[authoritySecret.name]) return { ...plan, adopted };
+  if (running.every((each) => each === "off")) return plan;
+  await log.warn(
+    `Secret ${authoritySecret.namespace}/${authoritySecret.name} is missing, so the takeover makes a new CA and restarts all ` +
+      "servers at once. Applications are cut off until they restart. To avoid that, restore the Secret first",
+  );
+  return { isStep: true, renewal: "invalid" };
+}
+
+/** The modes that the servers have, and why one of them is away. */
+async function readServers(api: ClusterApi): Promise<{ running: TlsMode[]; away: string | undefined }> {
+  const namespaces = [...new Set(Object.values(servers).map(({ namespace }) => namespace))];
+  const list = async <Item>(group: string, kind: string) =>
+    (await Promise.all(namespaces.map((name) => api.itemsAt<Item>(`${group}/namespaces/${name}/${kind}`)))).flat();
+  const [pods, sets] = await Promise.all([
+    list<PodStatus & Workload>("/api/v1", "pods"),
+    list<Workload>("/apis/apps/v1", "statefulsets"),
+  ]);
+  // Operators keep their servers together across any change, and Typesense's Raft is the same in all modes.
+  const hasMode = ({ metadata }: Workload) =>
+    /^nx-(redis|kafka|postgresql-(primary|replica))(-\d+)?$/.test(metadata?.name ?? "") &&
+    metadata?.labels?.["strimzi.io/name"] === undefined;
+  const modes = [...pods.filter(hasMode), ...sets.filter(hasMode).map(({ spec }) => spec?.template)].map(
+    (each) => each?.metadata?.annotations?.[modeAnnotation] ?? "off",
+  );
+  const withData = pods.filter(
+    ({ metadata, spec }) =>
+      metadata.name.startsWith("nx-") &&
+      /-\d{1,3}$/.test(metadata.name) &&
+      spec?.volumes?.some((each) => each.persistentVolumeClaim),
+  );
+  const [down] = await readDownPods(api, withData);
+  return { running: tlsModes.filter((mode) => modes.includes(mode)), away: down?.cause };
+}
+
+async function renewalOf(record: TlsRecord, away: string | undefined): Promise<TlsPlan["renewal"]> {
+  const [days, date] = [daysLeft(record), record.expires.slice(0, 10)];
+  if (days > (lifetimeYears.server * 365) / 2) return undefined;
+  // They would not outlast a rolling restart.
+  if (days < 1 / 24) {
+    await log.warn(
+      `The servers' certificates ended on ${date}. An update renews them, and restarts all servers at once`,
+    );
+    return "invalid";
+  }
+  if (away !== undefined) {
+    await log.warn(`The servers' certificates end on ${date}. Their renewal waits, because ${away}`);
+    return undefined;
+  }
+  await log.info(`The servers' certificates end on ${date}. An update renews them, with rolling restarts`);
+  return "due";
+}
+
+async function readKeyPairs(api: ClusterApi) {
+  const secrets = stores.map((store) => ({ name: tlsSecretOf(store), namespace: servers[store].namespace }));
+  const pairs = [authoritySecret, ...secrets].map(async (metadata) => {
+    const secret = await api.read<{ data?: Record<string, string> }>({ apiVersion: "v1", kind: "Secret", metadata });
+    const [key, certificate] = ["tls.key", "tls.crt"].map((file) => atob(secret?.data?.[file] ?? ""));
+    return [metadata.name, key && certificate ? { key, certificate } : undefined] as const;
+  });
+  return Object.fromEntries(await Promise.all(pairs));
+}

@@ -1,0 +1,137 @@
+/** From `off` to `required`, a renewal, and back, while clients write to every store. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { eventually } from "../eventually.ts";
+import { kubectl } from "../kubernetes.ts";
+import { launch, tryLaunch } from "../launcher.ts";
+import { stores, type Writers } from "../nodes/writers.ts";
+import { killTree } from "../processes.ts";
+import { configure, copyOfConfiguration, planned, pulumi, tryPulumi } from "../stack.ts";
+import {
+  expectExamplesToRun,
+  expectOnlyVerifiedTls,
+  expectToolsToConnect,
+  markersOnNetwork,
+  publishedCa,
+  up,
+  upCommand,
+} from "./checks.ts";
+
+/** Leaves the certificates 30 days. */
+const longAgo = 700;
+
+async function expectRefusal(mode: string): Promise<void> {
+  const file = copyOfConfiguration("jump");
+  await configure("tls.mode", mode, file);
+  const { code, stdout } = await tryPulumi(["preview"], file);
+  expect(stdout).toContain(`tls.mode cannot go to ${mode}`);
+  expect(code).not.toBe(0);
+}
+
+/** @param limits where docs/tls.md says that markers stay in clear text */
+export function describeTlsSteps(writers: Writers, limits: readonly string[]): void {
+  async function step(mode: string, daysAgo = 0): Promise<string> {
+    const since = Date.now();
+    await configure("tls.mode", mode);
+    const said = await up(daysAgo, "--diff");
+    await writers.flow();
+    console.info(
+      `Longest pauses on the way to ${mode}: ${stores.map((store) => `${store} ${writers.longestPause(store, since)} s`).join(", ")}`,
+    );
+    expect(said).not.toContain("PRIVATE KEY");
+    return said;
+  }
+
+  beforeAll(async () => {
+    await configure("cluster.clientPorts", "authenticated");
+    await writers.deploy();
+  });
+  afterAll(() => writers.remove());
+
+  test("at off, each store's data can be read on the network, and a jump is refused", async () => {
+    expect(await markersOnNetwork(writers)).toEqual(
+      expect.arrayContaining([
+        "kafka 29092",
+        "kafka 9092",
+        "postgresql 5432",
+        "redis 16379",
+        "redis 6379",
+        "typesense 8108",
+      ]),
+    );
+    await expectRefusal("required");
+  });
+
+  test("offered keeps clients in clear text, and has the CA that a targeted update has made", async () => {
+    await configure("tls.mode", "offered");
+    await up(longAgo, "--target=**:Tls::tls", "--target=**:Tls$**");
+    const ca = await kubectl([
+      "get",
+      "configmap",
+      "nx-tls-ca",
+      "--namespace=nx-persistent",
+      "--output=jsonpath={.data.ca\\.crt}",
+    ]);
+    expect(await publishedCa()).toBe("");
+    await step("offered", longAgo);
+    expect(await publishedCa()).toBe(ca);
+    await writers.restart();
+    await expectExamplesToRun();
+  });
+
+  test("the next update finishes a step to required that was killed", async () => {
+    await configure("tls.mode", "required");
+    const [command, args, options] = upCommand(longAgo, "--skip-preview");
+    const killed = spawn(command, args, { ...options, stdio: "ignore" });
+    const ended = once(killed, "close");
+    const modes = [
+      "get",
+      "pods",
+      "--namespace=nx-broker",
+      "--output=jsonpath={.items[*].metadata.annotations.bana\\.data/tls-mode}",
+    ];
+    try {
+      await eventually(async () => (await kubectl(modes)).includes("required"), { timeout: 180 });
+    } finally {
+      if (killed.pid !== undefined) killTree(killed.pid);
+      await ended;
+    }
+    await pulumi("cancel", "--yes");
+    await expectRefusal("off");
+    expect(await step("required", longAgo)).toContain("Still in clear text");
+    await writers.restart();
+  });
+
+  test("at required, data is in clear text only where the page says", async () => {
+    expect(await markersOnNetwork(writers)).toEqual(limits);
+  });
+
+  test("the examples of docs/clients.md run", expectExamplesToRun);
+
+  test("clients cannot use clear text, and refuse a foreign CA", expectOnlyVerifiedTls);
+
+  test("status warns of the certificates' end, and any update renews them under running applications", async () => {
+    const ca = await publishedCa();
+    expect(await tryLaunch(["status"])).toMatchObject({
+      code: 1,
+      stdout: expect.stringMatching(/^tls +expiring/m) as unknown,
+    });
+    expect(await step("required")).toContain("An update renews them");
+    expect(await publishedCa()).toBe(ca);
+    expect(await writers.losses()).toEqual([]);
+    expect(await planned()).toEqual([]);
+    expect(await pulumi("stack", "export")).not.toMatch(/PRIVATE KEY|LS0tLS1CRUdJTiBQUklWQVRF/);
+  });
+
+  test("status and connect work", expectToolsToConnect);
+
+  test("two steps lead back to off, which leaves no object of TLS, and nothing acknowledged is lost", async () => {
+    await step("offered");
+    await writers.restart({ APP_ENV_TLS_CA: "" });
+    await step("off");
+    expect(await kubectl(["get", "secrets,configmaps", "--all-namespaces", "--output=name"])).not.toMatch(/\/nx-.*tls/);
+    expect(await writers.losses()).toEqual([]);
+    expect(await planned()).toEqual([]);
+    await eventually(() => launch(["status"]), { timeout: 240 });
+  });
+}

@@ -18,7 +18,7 @@ import { podCount, redis } from "./endpoint.ts";
 import { MetricsLogin, metricsPermissions, redisExporters } from "./exporter.ts";
 import { clientPermissions, loginsFile, loginsJob } from "./logins/logins.ts";
 import { clusterCheck, declaration, durability, initName, jobPod, nodeAddresses, nodePod } from "./pods.ts";
-import { busFile, scriptsTls, switchingBus } from "./tls.ts";
+import { busFile, scriptsTls, stepId, switchingBus } from "./tls.ts";
 
 /**
  * Scripts are in folders by who runs them: a `node`, the init `job`, or an `admin`. All three carry out the same `plan`, a node when
@@ -106,7 +106,13 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
         serviceName: redis.headless,
         replicas: podCount(settings),
         pod: {
-          ...nodePod({ settings, image, pool: pools.stateful, checksums: { files: checksum(nodeScripts) }, tlsMode }),
+          ...nodePod({
+            settings,
+            image,
+            pool: pools.stateful,
+            checksums: { files: checksum(nodeScripts), ...(tls && { "tls-step": stepId(tlsMode, own) }) },
+            tlsMode,
+          }),
           tls: tls?.server("redis", scriptsTls(tlsMode)?.env),
         },
         guards,

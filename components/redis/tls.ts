@@ -1,8 +1,10 @@
 /** The cluster bus has one port, with TLS or without. Restarts alone would split it, so all running nodes switch first. */
 import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
 import { withLabels, type ClusterApi } from "../cluster/api.ts";
 import type { PodStatus } from "../cluster/container-problems.ts";
-import { log } from "../contract/messages.ts";
+import { until } from "../cluster/until.ts";
+import { log, Refusal } from "../contract/messages.ts";
 import { modeAnnotation, tlsFiles, tlsPort, whenRequired, type PodTls } from "../contract/tls.ts";
 import type { Files } from "../kubernetes/config-files.ts";
 import type { TlsMode } from "../settings/tls.ts";
@@ -41,7 +43,8 @@ type Inputs = Workload & { readonly data?: Files };
 const isRequired = ({ data, spec }: Inputs) =>
   data ? "tls.conf" in data : spec?.template?.metadata?.annotations?.[modeAnnotation] === "required";
 
-export async function switchBus(api: ClusterApi, mode: keyof typeof steps): Promise<void> {
+/** The other nodes read {@link busFile} when they start. */
+async function configureRunningNodes(api: ClusterApi, step: string): Promise<void> {
   const { namespace } = redis;
   const pods = await api.pods<PodStatus>(namespace, withLabels(redis.pods));
   const lost = await readLostPods(api, pods);
@@ -51,14 +54,30 @@ export async function switchBus(api: ClusterApi, mode: keyof typeof steps): Prom
       !metadata.deletionTimestamp &&
       status?.containerStatuses?.some(({ state }) => state?.running),
   );
+  const command = { purpose: `set ${step}`, argv: ["sh", "/scripts/configure.sh", ...step.split(" ")] };
+  await Promise.all(
+    running.map(({ metadata }) => api.execute({ namespace, pod: metadata.name, container: "redis" }, command)),
+  );
+}
+
+async function switchBus(api: ClusterApi, mode: keyof typeof steps): Promise<void> {
   await log.info(`switching the cluster bus of Redis to tls.mode ${mode}`);
   for (const step of steps[mode]) {
-    const command = { purpose: `set ${step}`, argv: ["sh", "/scripts/configure.sh", ...step.split(" ")] };
-    await Promise.all(
-      running.map(({ metadata }) => api.execute({ namespace, pod: metadata.name, container: "redis" }, command)),
-    );
+    // After an interruption the rollout goes on, so a node may be starting or stopping.
+    const attempt = () =>
+      configureRunningNodes(api, step).then(
+        () => undefined,
+        (error: Error) => error.message,
+      );
+    const cause = await until(attempt, { timeoutMs: 60_000 });
+    if (cause !== undefined)
+      throw new Refusal(`Redis did not switch to tls.mode ${mode}: ${cause}\nCorrect the cause, and update again`);
   }
 }
+
+/** For the pod template. If a step is taken back, nodes that have only switched must restart too: their open links stay as they are. */
+export const stepId = (mode: TlsMode, opts: pulumi.CustomResourceOptions): pulumi.Output<string> =>
+  new random.RandomUuid(`${redis.name}-tls-step`, { keepers: { mode } }, opts).result;
 
 /** Runs after the ConfigMap and again before the StatefulSet: one of them changes, whichever way an interrupted step goes on. */
 export const switchingBus = (api: ClusterApi): pulumi.ResourceHook =>

@@ -29,8 +29,10 @@ export async function planTls(api: ClusterApi, found: Found, settings: Settings)
   const { mode } = settings.tls;
   const configMap = (name: string) =>
     found.read({ apiVersion: "v1", kind: "ConfigMap", metadata: { ...tlsRecord, name } });
-  if (mode === "off" && !(await configMap(trustedCa.configMap))) return {};
-  const [{ running, away }, recorded] = await Promise.all([readServers(api), configMap(tlsRecord.name)]);
+  const [ca, recorded] = await Promise.all([trustedCa.configMap, tlsRecord.name].map(configMap));
+  if (mode === "off" && !ca && !recorded) return {};
+  const live = await readServers(api);
+  const { running, away } = live;
   const refusal = refusalOfJump(running, mode);
   if (refusal !== undefined) throw new Refusal(refusal);
   const [first] = running;
@@ -44,20 +46,26 @@ export async function planTls(api: ClusterApi, found: Found, settings: Settings)
   if (mode === "off") return {};
   if (mode === "required") await log.warn(warningOfLimits(settings));
   const record = recorded?.["data"] as TlsRecord | undefined;
-  const plan = { isStep: record?.mode !== mode, renewal: record && (await renewalOf(record, away)) };
+  const plan = { isStep: record?.mode !== mode, renewal: record && (await renewalOf(record, live)) };
   if (!found.former) return plan;
   const adopted = await readKeyPairs(api);
   if (adopted[authoritySecret.name]) return { ...plan, adopted };
   if (running.every((each) => each === "off")) return plan;
   await log.warn(
     `Secret ${authoritySecret.namespace}/${authoritySecret.name} is missing, so the takeover makes a new CA and restarts all ` +
-      "servers at once. Applications are cut off until they restart. To avoid that, restore the Secret first",
+      "servers at once. Applications, exporters and the Deployments in nx-search are cut off until you restart them. To avoid that, restore the Secret first",
   );
   return { isStep: true, renewal: "invalid" };
 }
 
-/** The modes that the servers have, and why one of them is away. */
-async function readServers(api: ClusterApi): Promise<{ running: TlsMode[]; away: string | undefined }> {
+interface Servers {
+  /** Their modes. */
+  readonly running: readonly TlsMode[];
+  /** Why one of them is down. */
+  readonly away: string | undefined;
+}
+
+async function readServers(api: ClusterApi): Promise<Servers> {
   const namespaces = [...new Set(Object.values(servers).map(({ namespace }) => namespace))];
   const list = async <Item>(group: string, kind: string) =>
     (await Promise.all(namespaces.map((name) => api.itemsAt<Item>(`${group}/namespaces/${name}/${kind}`)))).flat();
@@ -82,13 +90,13 @@ async function readServers(api: ClusterApi): Promise<{ running: TlsMode[]; away:
   return { running: tlsModes.filter((mode) => modes.includes(mode)), away: down?.cause };
 }
 
-async function renewalOf(record: TlsRecord, away: string | undefined): Promise<TlsPlan["renewal"]> {
+async function renewalOf(record: TlsRecord, { running, away }: Servers): Promise<TlsPlan["renewal"]> {
   const [days, date] = [daysLeft(record), record.expires.slice(0, 10)];
   if (days > (lifetimeYears.server * 365) / 2) return undefined;
-  // They would not outlast a rolling restart.
-  if (days < 1 / 24) {
+  // A rolling restart may take an hour. It stops at a peer that is refused, or away.
+  if (days < 1 / 24 && (running.includes("required") || away !== undefined)) {
     await log.warn(
-      `The servers' certificates ended on ${date}. An update renews them, and restarts all servers at once`,
+      `The servers' certificates are valid only until ${date}. An update renews them, and restarts all servers at once`,
     );
     return "invalid";
   }

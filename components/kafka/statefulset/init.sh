@@ -8,10 +8,11 @@ cluster_id=$(cat "$SCRIPTS/cluster-id")
 node=${POD_NAME##*-}
 host=$POD_NAME.$DOMAIN
 roles=broker
-own=$BROKER_LISTENERS
+# Pods of version 0.4.0, which may restart during the upgrade, have only the ports.
+own=${BROKER_LISTENERS:-INTERNAL:$INTERNAL_PORT CLIENT:$CLIENT_PORT}
 if [ "$node" -lt "$CONTROLLERS" ]; then
   roles=broker,controller
-  own="$own $CONTROLLER_LISTENERS"
+  own="$own ${CONTROLLER_LISTENERS:-CONTROLLER:$CONTROLLER_PORT}"
 fi
 
 # listeners HOST: prints this node's listeners as Kafka reads them.

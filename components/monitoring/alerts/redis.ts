@@ -32,7 +32,7 @@ export const redisAlerts = ({ redis, monitoring }: Settings): readonly Alert[] =
     severity: "warning",
     command:
       "kubectl --namespace nx-broker exec service/nx-redis -- " +
-      "sh -c 'REDISCLI_AUTH=$(cat /credentials/REDIS_PASSWORD) redis-cli info memory'",
+      "sh -c 'REDISCLI_AUTH=$(cat /credentials/REDIS_PASSWORD) redis-cli -p $PORT ${TLS_CA:+--tls --cacert $TLS_CA} info memory'",
     section,
   },
   ...(redis.replicasPerMaster > 0

@@ -9,6 +9,7 @@ import { Writers } from "../support/nodes/writers.ts";
 import { primaryPod } from "../support/production/cluster.ts";
 import { chooseStrimzi } from "../support/production/strimzi.ts";
 import { configure, copyOfConfiguration, planned, pulumi, tryPulumi } from "../support/stack.ts";
+import { expectOnlyVerifiedTls, expectToolsToConnect } from "../support/tls/checks.ts";
 
 const writers = new Writers();
 const client = new ApplicationPod("reports", "client-rights.mjs", {
@@ -91,4 +92,17 @@ test("while a node is dead, writes go on, status fails, and an update adds a use
   await up();
   expect(await writers.losses(diedAt)).toEqual([]);
   expect(await planned()).toEqual([]);
+});
+
+test.each(["offered", "required"])("the step to tls.mode %s keeps all streams flowing", async (mode) => {
+  await configure("tls.mode", mode);
+  await up();
+  await writers.flow();
+  await writers.restart();
+  expect(await planned()).toEqual([]);
+});
+
+test("with tls.mode required, only verified TLS connects", async () => {
+  await expectOnlyVerifiedTls();
+  await expectToolsToConnect();
 });

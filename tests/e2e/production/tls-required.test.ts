@@ -11,7 +11,7 @@ import { describeRequiredTls } from "../support/tls/required.ts";
 const writers = new Writers();
 const connect = (store: string, ...args: string[]) => launch(["connect", store, "--", ...args]);
 
-describeRequiredTls(writers, 8);
+describeRequiredTls(writers, 9);
 
 test("a failover loses nothing", async () => {
   await allReady();
@@ -31,6 +31,7 @@ test("Redis is backed up and restored", async () => {
 
 test("Typesense is backed up and restored", async () => {
   await backUp({ namespace: "nx-search", name: "nx-typesense-backup" }, "with-tls", "Complete");
+  expect((await restore("typesense")).stderr).toMatch(/Typesense has .*collection/);
   await connect("typesense", "DELETE", "/collections/written");
   expect(await restore("typesense", "--into-existing")).toMatchObject({ code: 0 });
   expect(await connect("typesense", "GET", "/collections/written")).toMatch(/"num_documents": [1-9]/);

@@ -2,7 +2,7 @@ ConfigMap nx-broker/nx-redis-logins (not in production):
   apiVersion: v1
   data:
     apply-logins.sh: components/redis/logins/apply-logins.sh 000bdfcaf068
-    common.sh: components/redis/common.sh 2e04643f83d3
+    common.sh: components/redis/common.sh 5c903f620015
     logins.sh: components/redis/logins/logins.sh 0629a4a0cd71
   kind: ConfigMap
   metadata:
@@ -27,7 +27,7 @@ Job nx-broker/nx-redis-logins (not in production):
     template:
       metadata:
         annotations:
-          checksum/files: 01621da401706aa2aabadef9c31807a30d7a2ddb24162d6b68e9030fd22e3f0c
+          checksum/files: ce6e41cf777c849692ab40b01854a412e9af00f9c1c110db5c597a557cdc229e
           checksum/logins: cc32519c78239de3442873b93fb6ba29b573fa83c836be74a51ee09d3a6b9fa9
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -185,10 +185,10 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     staging: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
   data.check.sh:
     staging: components/postgresql/statefulset/check.sh 509677d0c31b
-    other: components/postgresql/cloudnative-pg/check.sh 4088bdd5161e
+    other: components/postgresql/cloudnative-pg/check.sh a82a0a4f53bc
   data.common.sh:
     staging: components/postgresql/statefulset/common.sh c715b7c83537
-    other: components/postgresql/cloudnative-pg/common.sh b488d35f7124
+    other: components/postgresql/cloudnative-pg/common.sh faf72a43b6e4
   data.init-primary.sh:
     staging: components/postgresql/statefulset/init-primary.sh 6c2dd60624f4
   data.init-replica.sh:
@@ -202,7 +202,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.promote.sh:
     staging: components/postgresql/statefulset/promote.sh 2176d7f5c9b5
   data.standby.sh:
-    staging: components/postgresql/statefulset/standby.sh dd352fef8b26
+    staging: components/postgresql/statefulset/standby.sh 2ccf6aa2d67b
   data.start-primary.sh:
     staging: components/postgresql/statefulset/start-primary.sh 3114799fa148
   data.start-replica.sh:

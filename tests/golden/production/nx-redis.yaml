@@ -17,7 +17,7 @@ ConfigMap nx-broker/nx-redis:
 ConfigMap nx-broker/nx-redis-backup (not in staging):
   apiVersion: v1
   data:
-    common.sh: components/redis/common.sh 2e04643f83d3
+    common.sh: components/redis/common.sh 5c903f620015
     download.sh: components/object-store/download.sh 54cb33665a51
     dump.sh: components/redis/backup/dump.sh 5cbb79948e42
     growth.lua: components/redis/backup/restore/growth.lua 066435cf4a63
@@ -373,8 +373,8 @@ CronJob nx-broker/nx-redis-restore (not in staging):
     timeZone: Etc/UTC
 Job nx-broker/nx-redis-cluster-init:
   spec.template.metadata.annotations.checksum/files:
-    staging: d558621ee558834510db6f96c09b7254896fbbb8058fbfab0be45f1f51c4c302
-    other: 4bf62786ad98cff398aa6ca88d0543e69085c39388d203df929b13dc71e59fe8
+    staging: f2e7e2c76583e0c7cf639a2d5c1d756283f60a3c677139fbc31d5f051b1cbaaf
+    other: fbc16675329ebd0144eb4443a60020a46cd0003821d0f27c4596e6683f4a9f1d
 PersistentVolumeClaim nx-broker/data-nx-redis-3 (not in staging):
   apiVersion: v1
   kind: PersistentVolumeClaim

@@ -4,7 +4,7 @@ ConfigMap nx-search/nx-typesense (not in staging):
     alive.sh: components/typesense/alive.sh e2f1314b81c3
     check.sh: components/typesense/check.sh 4397cc8d8fe7
     elect.sh: components/typesense/elect.sh ec4fcefb0b53
-    http.sh: components/typesense/http.sh a2e9ff3557fb
+    http.sh: components/typesense/http.sh 022715c2240a
     names: |
       nx-typesense-0.nx-typesense-headless.nx-search.svc.cluster.local nx-typesense-1.nx-typesense-headless.nx-search.svc.cluster.local nx-typesense-2.nx-typesense-headless.nx-search.svc.cluster.local
     peers.sh: components/typesense/peers.sh cbed870d6e25
@@ -22,8 +22,8 @@ ConfigMap nx-search/nx-typesense-backup (not in staging):
   apiVersion: v1
   data:
     download.sh: components/object-store/download.sh 54cb33665a51
-    fetch.sh: components/typesense/backup/fetch.sh de156693ec14
-    http.sh: components/typesense/http.sh a2e9ff3557fb
+    fetch.sh: components/typesense/backup/fetch.sh 450dc9ad11d2
+    http.sh: components/typesense/http.sh 022715c2240a
     list.sh: components/object-store/list.sh 420ccd413642
     restore.sh: components/typesense/backup/restore.sh b14bf029c280
     snapshot.sh: components/typesense/backup/snapshot.sh 8db2559a1bdb
@@ -635,7 +635,7 @@ StatefulSet nx-search/nx-typesense:
     staging: 1
     other: 3
   spec.template.metadata.annotations.checksum/scripts:
-    other: 80d854cfb456a1da42bcd90258d7aa89189e2a8fb3486252a7d5b32be1fe4eb3
+    other: c6258ea395c3e0955feec28084ffad245105b936376556de87c508b43db33e36
   spec.template.spec.containers[typesense].args[3]:
     other: --nodes=/data/nodes
   spec.template.spec.containers[typesense].args[4]:

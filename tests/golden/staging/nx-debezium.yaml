@@ -538,6 +538,7 @@ Secret nx-search/nx-debezium-postgresql-secret:
   stringData:
     secret:
       password: generated-nx-postgresql-cdc-secret-password
+      sslmode: prefer
       username: cdc_user
   type: Opaque
 Service nx-search/nx-debezium:

@@ -1,9 +1,9 @@
 ConfigMap nx-broker/nx-kafka:
   apiVersion: v1
   data:
-    check.sh: components/kafka/statefulset/check.sh 1a86d603ad69
+    check.sh: components/kafka/statefulset/check.sh 985f4c270178
     cluster-id: AAAAAAAAQACAAAAAAAAAAA
-    init.sh: components/kafka/statefulset/init.sh 0ae92db9f3fc
+    init.sh: components/kafka/statefulset/init.sh 395339392fac
     log4j2.yaml: components/kafka/statefulset/log4j2.yaml 2e43c874fa2f
     quorum.sh: components/kafka/statefulset/quorum.sh 766b8199cc18
     replication.sh: components/kafka/statefulset/replication.sh 6fcf59a06234
@@ -51,7 +51,7 @@ ConfigMap nx-broker/nx-kafka:
       # Topics are declared, or created explicitly
       auto.create.topics.enable=false
     stop.sh: components/kafka/statefulset/stop.sh 9bdeda93e174
-    tool.sh: components/kafka/statefulset/tool.sh a8cae097c8e7
+    tool.sh: components/kafka/statefulset/tool.sh 2fd6a6ecb52f
     topics.sh: components/kafka/statefulset/topics.sh 32f26584bb20
     users.sh: components/kafka/statefulset/users.sh d714e45986d9
   kind: ConfigMap
@@ -78,7 +78,7 @@ Job nx-broker/nx-kafka-scram-init:
     template:
       metadata:
         annotations:
-          checksum/script: dc6ae4efbfcd45376e2af77328d630a6c9da6e7de110e53cd5cf629f4a18786c
+          checksum/script: c549b4093f30d669ff22a2ce6b42da02e55a8560adca3e4b107ccaddb4df3b3e
           checksum/user-nx.debezium: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
           checksum/user-nx.staging: 85317eb0f9081f1955d2fddedb56fcd114aeffb1066b1ca9c29e7ecb303c7b16
         labels:
@@ -387,7 +387,7 @@ StatefulSet nx-broker/nx-kafka:
     template:
       metadata:
         annotations:
-          checksum/files: 8f9d74836e2ab1f069d4eb36c2d790d7310f0e65189ab2ca1c7db9971d3ccb0e
+          checksum/files: 728b6e20918f3a67f1b60c62c00402d01da5ad06d1bf5d4eb7f66dd4bcf1f0ac
           checksum/jaas: c0618315ad4a3cc9f72845fbd86c4beaf27b115fd8a54fd6d73757728e0b4fb0
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -510,10 +510,10 @@ StatefulSet nx-broker/nx-kafka:
                 value: "29092"
               - name: KAFKA_JVM_PERFORMANCE_OPTS
                 value: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
-              - name: CLIENT_PORT
-                value: "9092"
-              - name: CONTROLLER_PORT
-                value: "9093"
+              - name: BROKER_LISTENERS
+                value: INTERNAL:29092 CLIENT:9092
+              - name: CONTROLLER_LISTENERS
+                value: CONTROLLER:9093
               - name: CONTROLLERS
                 value: "3"
               - name: DOMAIN

@@ -93,7 +93,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     prepare-replica.sh: components/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
     primary-problems.sql: components/postgresql/primary-problems.sql 6d565f330163
     promote.sh: components/postgresql/statefulset/promote.sh 2176d7f5c9b5
-    standby.sh: components/postgresql/statefulset/standby.sh dd352fef8b26
+    standby.sh: components/postgresql/statefulset/standby.sh 2ccf6aa2d67b
     start-primary.sh: components/postgresql/statefulset/start-primary.sh 3114799fa148
     start-replica.sh: components/postgresql/statefulset/start-replica.sh c0c83b8e8680
     stop.sh: components/postgresql/statefulset/stop.sh 65d9bd731064
@@ -915,7 +915,7 @@ StatefulSet nx-persistent/nx-postgresql-replica:
     template:
       metadata:
         annotations:
-          checksum/files: f8f84da7c128b96de60fd36002957b8da4fb28bdf524d6a80bf20c4c107d2672
+          checksum/files: ea95e0cfbcd2bb5c2c9dd196d7a43e3a6aed8ba308f4e6f7425b56795c9d7205
           checksum/repl-user: 59982f57b0ac60b36b9231a5a714b71bf8c557660a70ade153e5d18b006e3ccf
         labels:
           app.kubernetes.io/component: replica

@@ -1,12 +1,13 @@
 ConfigMap nx-broker/nx-redis:
   apiVersion: v1
   data:
-    alive.sh: components/redis/node/alive.sh 6118c7b323ff
+    alive.sh: components/redis/node/alive.sh 41ee93519f03
     check.awk: components/redis/admin/check.awk 7d161e68366c
     check.sh: components/redis/admin/check.sh 9ab7b5901be7
     cluster-init.sh: components/redis/job/cluster-init.sh 7958a2b17c0b
-    cluster.sh: components/redis/plan/cluster.sh 3e445d31db85
-    common.sh: components/redis/common.sh 2e04643f83d3
+    cluster.sh: components/redis/plan/cluster.sh 0b11a0bc79a4
+    common.sh: components/redis/common.sh 5c903f620015
+    configure.sh: components/redis/admin/configure.sh 7a613721432c
     hosts: |
       nx-redis-0.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-1.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-2.nx-redis-headless.nx-broker.svc.cluster.local
     logins.sh: components/redis/logins/logins.sh 0629a4a0cd71
@@ -16,17 +17,17 @@ ConfigMap nx-broker/nx-redis:
       0
     node.sh: components/redis/node/node.sh d11ef5af41f3
     placement.awk: components/redis/plan/placement.awk a9e6fc8a1e7f
-    plan-cluster.awk: components/redis/plan/plan-cluster.awk 106b5b1972da
+    plan-cluster.awk: components/redis/plan/plan-cluster.awk 4b34c0ecba15
     ready.sh: components/redis/node/ready.sh 485cc553aba4
     rejoin.sh: components/redis/node/rejoin.sh 1dcb37329db5
     replicas-per-master: |
       0
     spread.sh: components/redis/node/spread.sh 2b864e9ef928
-    start.sh: components/redis/node/start.sh 8cc451177d2c
-    stop.sh: components/redis/node/stop.sh dbfb47d262c0
+    start.sh: components/redis/node/start.sh 8b1f2c8ac5ee
+    stop.sh: components/redis/node/stop.sh 64b472eb9a25
     take-over.sh: components/redis/admin/take-over.sh c92780175478
     tend.awk: components/redis/node/tend.awk ac6dcce0b818
-    tend.sh: components/redis/node/tend.sh e272e0a460a3
+    tend.sh: components/redis/node/tend.sh ee5bb7de915b
   kind: ConfigMap
   metadata:
     labels:
@@ -51,7 +52,7 @@ Job nx-broker/nx-redis-cluster-init:
     template:
       metadata:
         annotations:
-          checksum/files: d558621ee558834510db6f96c09b7254896fbbb8058fbfab0be45f1f51c4c302
+          checksum/files: f2e7e2c76583e0c7cf639a2d5c1d756283f60a3c677139fbc31d5f051b1cbaaf
           checksum/password: cf7bbce50b2a00d9113022c623202627e3eb5133df590111e329dbbf0832f616
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -286,7 +287,7 @@ StatefulSet nx-broker/nx-redis:
     template:
       metadata:
         annotations:
-          checksum/files: 52ace0cd0b3103a879d6ab218173291d84d7eefbce88871e5f2fc27ae423efde
+          checksum/files: 667cccd18e65b9cd878a8c5a9e0da06e083f2340492e92ef2df7bea5b7218b45
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: redis

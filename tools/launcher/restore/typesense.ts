@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
+import { tlsFiles } from "../../../components/contract/tls.ts";
 import { backupAnnotations } from "../../../components/object-store/annotations.ts";
 import { claimOf, typesense, typesenseRestore } from "../../../components/typesense/endpoint.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
@@ -76,6 +77,7 @@ async function nodesOf(kubectl: Kubectl): Promise<number> {
 /** @throws Error if there are collections, or if that is not known */
 async function refuseCollections(kubectl: Kubectl): Promise<void> {
   const script = readFileSync(path.join(import.meta.dirname, "../../../components/typesense/http.sh"), "utf8");
+  const trust = `[ ! -e ${tlsFiles.ca} ] || TLS_CA=${tlsFiles.ca}`;
   // kubectl prefers a ready pod of the Service.
   const exec = [
     "exec",
@@ -89,7 +91,7 @@ async function refuseCollections(kubectl: Kubectl): Promise<void> {
     "-s",
   ];
   const { code, stdout, stderr } = await run(
-    kubectlIn(kubectl, namespace, [...exec, "--", "127.0.0.1", "/collections"], script),
+    kubectlIn(kubectl, namespace, [...exec, "--", "localhost", "/collections"], `${trust}\n${script}`),
   );
   const repeat = "To replace all that Typesense has by the backup, repeat the command with --into-existing.";
   if (code !== 0) {

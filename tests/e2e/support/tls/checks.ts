@@ -111,6 +111,9 @@ export const expectOnlyVerifiedTls = () =>
 export async function expectToolsToConnect(): Promise<void> {
   const connect = (store: string, ...args: string[]) => launch(["connect", store, "--", ...args]);
   await eventually(() => launch(["status"]), { timeout: 240 });
+  await expect(connect("postgres", "--dbname=host=127.0.0.1 sslmode=disable", "--no-password")).rejects.toThrow(
+    /pg_hba.*no encryption/,
+  );
   expect(await connect("pgbouncer", "--command=show version")).toContain("PgBouncer");
   expect(await connect("redis", "config", "get", "port")).toMatch(/^0$/m);
   expect(await connect("kafka", "kafka-topics.sh", "--list")).toContain("nx.written");

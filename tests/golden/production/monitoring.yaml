@@ -285,7 +285,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
               severity: critical
           - alert: BanaRedisMemoryUsed
             annotations:
-              description: "First: kubectl --namespace nx-broker exec service/nx-redis -- sh -c 'REDISCLI_AUTH=$(cat /credentials/REDIS_PASSWORD) redis-cli info memory'"
+              description: "First: kubectl --namespace nx-broker exec service/nx-redis -- sh -c 'REDISCLI_AUTH=$(cat /credentials/REDIS_PASSWORD) redis-cli -p $PORT ${TLS_CA:+--tls --cacert $TLS_CA} info memory'"
               runbook_url: docs/on-call.md#redis-refuses-writes
               summary: "A Redis node uses {{ $value | humanizePercentage }} of its memory: when it is full, it refuses writes"
             expr: redis_memory_used_bytes{namespace="nx-broker"} / redis_memory_max_bytes{namespace="nx-broker"} > 0.85

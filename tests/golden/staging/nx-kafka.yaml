@@ -3,7 +3,7 @@ ConfigMap nx-broker/nx-kafka:
   data:
     check.sh: components/kafka/statefulset/check.sh 985f4c270178
     cluster-id: AAAAAAAAQACAAAAAAAAAAA
-    init.sh: components/kafka/statefulset/init.sh 395339392fac
+    init.sh: components/kafka/statefulset/init.sh b75e7f4d04bb
     log4j2.yaml: components/kafka/statefulset/log4j2.yaml 2e43c874fa2f
     quorum.sh: components/kafka/statefulset/quorum.sh 766b8199cc18
     replication.sh: components/kafka/statefulset/replication.sh 6fcf59a06234
@@ -387,7 +387,7 @@ StatefulSet nx-broker/nx-kafka:
     template:
       metadata:
         annotations:
-          checksum/files: 728b6e20918f3a67f1b60c62c00402d01da5ad06d1bf5d4eb7f66dd4bcf1f0ac
+          checksum/files: e353f0532fe14aa8c5d78a254e7f403ebf92c8e1e8c063f5e093c8a2ae1457ba
           checksum/jaas: c0618315ad4a3cc9f72845fbd86c4beaf27b115fd8a54fd6d73757728e0b4fb0
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -7,7 +7,7 @@ import { clusterWith, type TestObject } from "./cluster.ts";
 jest.spyOn(log, "info").mockResolvedValue();
 const warned = jest.spyOn(log, "warn").mockResolvedValue();
 const warnings = () => warned.mock.calls.join("\n");
-beforeEach(() => warned.mockClear());
+beforeEach(() => void warned.mockClear());
 
 const configMap = (name: string, data = {}) => ({
   apiVersion: "v1",

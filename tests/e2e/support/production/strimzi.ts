@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { resolve } from "node:path";
-import { importImage } from "../../../../tools/local/node/images.ts";
+import { importImage, tagImage } from "../../../../tools/local/node/images.ts";
 import { readSpec } from "../../../../tools/local/node/spec.ts";
 import { workersOf } from "../../../../tools/local/node/topology.ts";
 import { pidOf } from "../../../../tools/local/workers.ts";
@@ -31,6 +31,9 @@ export async function chooseStrimzi(): Promise<void> {
   } finally {
     rmSync(copies, { recursive: true });
   }
+  // The operator takes Cruise Control from the image of its newest Kafka.
+  for (const worker of workersOf(control))
+    await tagImage(pidOf(worker), images["kafka.tar"], "quay.io/strimzi/kafka:1.0.1-kafka-4.2.0");
   const manifest = resolve(folder, "manifest.yaml");
   const sha256 = createHash("sha256").update(readFileSync(manifest)).digest("hex");
   await unset("images.kafka");

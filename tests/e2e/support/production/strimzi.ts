@@ -8,7 +8,6 @@ import { workersOf } from "../../../../tools/local/node/topology.ts";
 import { pidOf } from "../../../../tools/local/workers.ts";
 import { mergeConfiguration } from "../configuration-file.ts";
 import { session } from "../session.ts";
-import { unset } from "../stack.ts";
 
 const images = {
   "operator.tar": "quay.io/strimzi/operator:1.0.1",
@@ -36,8 +35,6 @@ export async function chooseStrimzi(): Promise<void> {
     await tagImage(pidOf(worker), images["kafka.tar"], "quay.io/strimzi/kafka:1.0.1-kafka-4.2.0");
   const manifest = resolve(folder, "manifest.yaml");
   const sha256 = createHash("sha256").update(readFileSync(manifest)).digest("hex");
-  await unset("images.kafka");
-  await unset("images.kafkaExporter");
   mergeConfiguration(
     JSON.stringify({
       "bana-data-layer:operators": { strimzi: { mode: "install", manifest, sha256 } },

@@ -13,7 +13,7 @@ import {
   type PodArgs,
 } from "../kubernetes/pod.ts";
 import { tlsFiles } from "../contract/tls.ts";
-import { asProperties, truststore } from "../kafka/properties.ts";
+import { asProperties, truststore } from "../contract/kafka-properties.ts";
 import { capture } from "./capture/pods.ts";
 import { debezium, registration } from "./endpoint.ts";
 

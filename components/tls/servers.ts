@@ -1,7 +1,7 @@
 import type { Endpoint } from "../contract/endpoint.ts";
 import { kafka } from "../kafka/statefulset/endpoint.ts";
 import { cluster } from "../kafka/strimzi/endpoints.ts";
-import { services as postgresqlServices } from "../postgresql/cloudnative-pg/names.ts";
+import { services as postgresqlServices } from "../postgresql/cloudnative-pg/endpoints.ts";
 import { postgresql } from "../postgresql/statefulset/endpoints.ts";
 import { redis } from "../redis/endpoint.ts";
 import type { ByStore, StoreName } from "../settings/store-names.ts";

@@ -40,7 +40,7 @@ async function keyPairsOf(authority: KeyPair, { settings, adopted, renewal }: Tl
 /** Keys and signatures are random, so each run has other ones. With `ignoreChanges`, the state keeps the first. */
 function stashed<T>(name: string, value: pulumi.Input<T>, opts: pulumi.CustomResourceOptions): pulumi.Output<T> {
   const stash = new pulumi.Stash(name, { input: pulumi.secret(pulumi.jsonStringify(value)) }, opts);
-  return stash.input.apply((text: string) => JSON.parse(text) as T) as pulumi.Output<T>;
+  return stash.input.apply((text: string) => JSON.parse(text) as T);
 }
 
 /** A rolling restart would stop at its first pod, which refuses its peers' certificates. Operators' pods have other labels. */

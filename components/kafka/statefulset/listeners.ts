@@ -3,7 +3,7 @@ import { portAt, tlsFiles, tlsPort, whenRequired, type PodTls } from "../../cont
 import type { Files } from "../../kubernetes/config-files.ts";
 import { podHosts } from "../../kubernetes/stateful-set.ts";
 import type { TlsMode } from "../../settings/tls.ts";
-import { asProperties, truststore } from "../properties.ts";
+import { asProperties, truststore } from "../../contract/kafka-properties.ts";
 import { kafka } from "./endpoint.ts";
 
 /** The first brokers are also controllers. Their number is fixed: the static quorum of voters cannot change. */

@@ -11,7 +11,7 @@ import type { EnvironmentValue, JobPodArgs, PodArgs } from "../../kubernetes/pod
 import { brokerNumbers } from "../broker-numbers.ts";
 import { endpointAt } from "../../contract/tls.ts";
 import type { TlsMode } from "../../settings/tls.ts";
-import { asProperties } from "../properties.ts";
+import { asProperties } from "../../contract/kafka-properties.ts";
 import { authorizer } from "./acls.ts";
 import { kafka, kafkaInit } from "./endpoint.ts";
 import { controllers, hosts, listenerVariables, toolsTls, voters } from "./listeners.ts";

@@ -61,3 +61,5 @@ export const watchdog = {
   pods: { "app.kubernetes.io/name": "nx-postgresql-watchdog" },
   ports: { probes: 8080 },
 } as const satisfies Endpoint;
+
+export { services } from "./names.ts";

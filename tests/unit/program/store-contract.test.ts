@@ -13,12 +13,12 @@ const stores = ["debezium", "kafka", "postgresql", "redis", "search", "typesense
 /** What prepares and makes the stores. */
 const layer = ["data-layer.ts", "chosen-stores.ts", "checks.ts", "clients.ts", "trials.ts", "prepare.ts"];
 /** What connects others with their pods. */
-const connecting = ["network", "monitoring", "placement"];
+const connecting = ["network", "monitoring", "placement", "tls"];
 
 /** The first folder of a path below components/. */
 const folderOf = (file: string) => path.relative(components, file).split(path.sep)[0] ?? "";
 
-test("nothing outside a store's folder imports from it, except the layer, and flows, metrics and placement its endpoints", () => {
+test("nothing outside a store's folder imports from it, except the layer, and flows, metrics, placement and TLS its endpoints", () => {
   const files = readdirSync(components, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name.endsWith(".ts"))
     .map(({ parentPath, name }) => path.join(parentPath, name));

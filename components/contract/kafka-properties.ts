@@ -1,4 +1,4 @@
-import { tlsFiles } from "../contract/tls.ts";
+import { tlsFiles } from "./tls.ts";
 
 export const asProperties = (config: Readonly<Record<string, string>>): string =>
   Object.entries(config)

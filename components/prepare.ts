@@ -104,7 +104,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
       captureSlot: capture.slot,
       maxConnections: given.postgresql.maxConnections,
     }),
-    observeObjects(cluster),
+    observeObjects(cluster, { hasStrimzi: usesStrimzi(given) }),
     choosePlacement(cluster, given),
   ]);
   checkDeletions(settings, postgresqlClusters);

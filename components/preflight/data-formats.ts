@@ -7,15 +7,17 @@ import { liveStatefulSet, rolledOutImage } from "./live.ts";
 /** `redis:7-alpine` of `registry.example.com:5000/library/redis:7-alpine@sha256:…` */
 const nameAndTag = (image = "") => image.replace(/^.*\/|@.*$/g, "");
 
-/** Valkey forked from Redis 7.2, and rejects the RDB versions of later releases. The tag `7` is 7.4. */
-export async function checkValkey(cluster: ClusterApi, { images }: Settings): Promise<readonly Finding[]> {
-  if (!nameAndTag(images.redis).includes("valkey")) return [];
+/** Valkey forked from Redis 7.2. Both reject the RDB versions of later releases. The tag `7` is 7.4. */
+const isBefore74 = (image: string) => /valkey|redis.*:(6|7\.[02])\b/.test(image);
+
+export async function checkRedisFormat(cluster: ClusterApi, { images }: Settings): Promise<readonly Finding[]> {
+  if (!isBefore74(nameAndTag(images.redis))) return [];
   const now = nameAndTag(rolledOutImage(await liveStatefulSet(cluster, "nx-broker", "nx-redis")));
-  if (!now.includes("redis") || /valkey|:(6|7\.[02])\b/.test(now)) return [];
+  if (!now.includes("redis") || isBefore74(now)) return [];
   return [
     refused(
-      `images.redis: ${images.redis} cannot read the volumes and backups of ${now}, nor replicate from it: Valkey reads ` +
-        "the data of Redis up to 7.2. Keep an image of Redis, or copy the keys into a new layer",
+      `images.redis: ${images.redis} cannot read the volumes and backups of ${now}, nor replicate from it: it reads ` +
+        "the data of Redis up to 7.2. Keep Redis 7.4 or later, or copy the keys into a new layer",
     ),
   ];
 }

@@ -1,8 +1,8 @@
 /** A newer operator is a warning. A known incompatibility stops only the change that it concerns. */
 import { isDeepStrictEqual } from "node:util";
-import type { V1Service } from "@kubernetes/client-node";
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
+import { releaseLine } from "../settings/kafka-strimzi.ts";
 import { isAtLeast } from "../settings/operators.ts";
 import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
 import type { ClusterApi, Sent } from "../cluster/api.ts";
@@ -10,6 +10,7 @@ import { errorUnless, warning, type Finding } from "../cluster/finding.ts";
 import { barmanCloud, cloudNativePg, operators, strimzi, type Operator } from "../operators/catalog.ts";
 import { imageOf, versionOf, type Deployment } from "../operators/deployments.ts";
 import { existingDeployment, kafkaVersionsRunBy } from "../operators/running-version.ts";
+import { kafkaNodesOf } from "../update/repair-reasons.ts";
 import type { Check } from "./check.ts";
 import { anyMayExist, liveObject } from "./live.ts";
 
@@ -65,16 +66,6 @@ const checkRestores: Check = async (cluster, settings, planned) => {
   return [errorUnless(exist.every(Boolean), text)];
 };
 
-type Kafka = Sent<{
-  spec: { kafka: { version: string; config: object; template: { bootstrapService: V1Service } } };
-}>;
-
-/** What the settings decide of Kafka's nodes. */
-function nodesOf({ spec }: Kafka = {}) {
-  const { version, config, template } = spec?.kafka ?? {};
-  return [version, config, template?.bootstrapService?.metadata?.annotations?.["checksum/pools"]];
-}
-
 const checkKafka: Check = async (cluster, settings, planned) => {
   const [kafka] = ofKind("Kafka", planned);
   if (kafka === undefined) return [];
@@ -84,11 +75,25 @@ const checkKafka: Check = async (cluster, settings, planned) => {
   const { version } = settings.kafka.strimzi;
   if (supported === undefined || supported.includes(version)) return [];
   const { state, object: live } = await liveObject(cluster, kafka);
-  const isUnchanged = state === "forbidden" || isDeepStrictEqual(nodesOf(live), nodesOf(kafka.inputs));
+  const isUnchanged = state === "forbidden" || isDeepStrictEqual(kafkaNodesOf(live), kafkaNodesOf(kafka.inputs));
   const text =
     `kafka.strimzi.version: ${version} is not run by Strimzi ${(await versionInUse(cluster, settings, strimzi)) ?? "here"}, which runs ` +
     `${supported.join(", ")}, so it applies no change to Kafka. Choose one of them: see "Changes" in docs/kafka-on-strimzi.md`;
   return [errorUnless(own === undefined && isUnchanged, text)];
 };
 
-export const operatorVersionChecks = [checkUntested, checkLease, checkRestores, checkKafka];
+const checkKafkaMetadata: Check = async (cluster, settings, planned) => {
+  const [kafka] = ofKind("Kafka", planned);
+  const live = (kafka && (await liveObject(cluster, kafka)).object) as
+    Sent<{ status: { kafkaMetadataVersion: string } }> | undefined;
+  const now = live?.status?.kafkaMetadataVersion;
+  const { version, metadataVersion = version } = settings.kafka.strimzi;
+  const step = now === undefined ? 0 : releaseLine(metadataVersion) - releaseLine(now);
+  if (now === undefined || step === 0) return [];
+  const keep = `To keep it: ${setCommand("kafka.strimzi.metadataVersion", now)}`;
+  const text =
+    step > 0 ? "rises, after which no earlier Kafka can run" : "cannot be decreased, and no earlier Kafka can run it";
+  return [warning(`kafka.strimzi: the metadata version ${now} ${text}. ${keep}`)];
+};
+
+export const operatorVersionChecks = [checkUntested, checkLease, checkRestores, checkKafka, checkKafkaMetadata];

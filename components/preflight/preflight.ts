@@ -11,7 +11,7 @@ import { checkApiServer, checkCilium } from "./api-server.ts";
 import { checkCapture } from "./capture.ts";
 import type { Check } from "./check.ts";
 import { checkClients } from "./clients.ts";
-import { checkTypesenseUpgrade, checkValkey } from "./data-formats.ts";
+import { checkTypesenseUpgrade, checkRedisFormat } from "./data-formats.ts";
 import { checkDns, checkDnsPods } from "./dns.ts";
 import { checkKafkaRetention } from "./kafka-retention.ts";
 import { checkLimits } from "./limits.ts";
@@ -39,7 +39,7 @@ const checks: readonly Check[] = [
   checkProviderVersion,
   checkStorage,
   checkPostgresqlVersion,
-  checkValkey,
+  checkRedisFormat,
   checkTypesenseUpgrade,
   checkSingleServer,
   checkCapture,

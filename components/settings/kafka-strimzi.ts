@@ -34,7 +34,7 @@ const controllers = z
   .superRefine(heapFitsMemoryLimit(128));
 
 /** Major and minor number of a Kafka or metadata version. */
-const line = (version: string): number => {
+export const releaseLine = (version: string): number => {
   const [, major = "0", minor = "0"] = /^(\d+)\.(\d+)/.exec(version) ?? [];
   return Number(major) * 1000 + Number(minor);
 };
@@ -72,7 +72,7 @@ export const kafkaStrimzi = z
   })
   .superRefine(({ version, metadataVersion }, context) => {
     const own = metadataVersionOf(version) ?? version.replace(/\.\d+$/, "");
-    if (metadataVersion === undefined || line(metadataVersion) <= line(own)) return;
+    if (metadataVersion === undefined || releaseLine(metadataVersion) <= releaseLine(own)) return;
     context.addIssue({
       code: "custom",
       path: ["metadataVersion"],

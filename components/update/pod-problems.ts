@@ -4,9 +4,12 @@ import { containerProblems, crashes, isImageProblem, problemLine } from "../clus
 import type { PodProblem } from "../cluster/container-problems.ts";
 import { readRefusedPods } from "../cluster/refused-pods.ts";
 import { log } from "../contract/messages.ts";
+import { describePending } from "./lost-pods.ts";
 import { pollPods } from "./poll.ts";
 
 const POLL_MS = 5000;
+/** A new pod may wait this long for its volume, or for the pod that it replaces. */
+const SCHEDULING_MS = 60_000;
 
 const advice = "If a setting is the cause, stop this update with Ctrl-C, correct it, and update again";
 
@@ -18,10 +21,16 @@ export function warnOfPodProblems(api: ClusterApi): pulumi.ResourceHook {
   const [watched, known] = [new Set<string>(), new Set<string>()];
   const warn = async (namespace: string) => {
     const pods = await pollPods(api, namespace, {}, POLL_MS / 2);
-    for (const problem of [...containerProblems(pods), ...crashes(pods), ...(await readRefusedPods(api, namespace))]) {
-      const key = `${namespace} ${keyOf(problem)}`;
-      if (!known.has(key)) void log.warn(`${problemLine(problem)}\n${advice}`);
-      known.add(key);
+    const warnOnce = (key: string, text: string) => {
+      if (!known.has(`${namespace} ${key}`)) void log.warn(`${text}\n${advice}`);
+      known.add(`${namespace} ${key}`);
+    };
+    for (const problem of [...containerProblems(pods), ...crashes(pods), ...(await readRefusedPods(api, namespace))])
+      warnOnce(keyOf(problem), problemLine(problem));
+    for (const pod of pods) {
+      const { name, creationTimestamp = "" } = pod.metadata;
+      const pending = describePending(pod);
+      if (pending && Date.now() - Date.parse(creationTimestamp) > SCHEDULING_MS) warnOnce(name, pending);
     }
   };
   return new pulumi.ResourceHook("tell-pod-problems", ({ newInputs }) => {

@@ -1,10 +1,22 @@
 /** Signs that an object is not as Pulumi's state says, although a comparison of the declared fields may find nothing. */
-import type { V2HorizontalPodAutoscalerSpec } from "@kubernetes/client-node";
+import { isDeepStrictEqual } from "node:util";
+import type { V1Service, V2HorizontalPodAutoscalerSpec } from "@kubernetes/client-node";
 import type { Sent } from "../cluster/api.ts";
 import type { Workload } from "./obstacles.ts";
 
-/** A workload, an autoscaler or CloudNativePG's `Cluster`. Of other kinds only the metadata is read. */
+type Kafka = Sent<{
+  spec: { kafka: { version: string; config: object; template: { bootstrapService: V1Service } } };
+}>;
+
+/** What the settings decide of the nodes of Strimzi's `Kafka`. */
+export function kafkaNodesOf({ spec }: Kafka = {}) {
+  const { version, config, template } = spec?.kafka ?? {};
+  return [version, config, template?.bootstrapService?.metadata?.annotations?.["checksum/pools"]];
+}
+
+/** A workload, an autoscaler, or an operator's `Cluster` or `Kafka`. Of other kinds only the metadata is read. */
 export type Observed = Workload &
+  Kafka &
   Sent<{
     spec: V2HorizontalPodAutoscalerSpec & { imageName: string; instances: number };
     status: { readyInstances: number };
@@ -39,6 +51,12 @@ export function reasonToRepair(kind: string, live: Observed, declared: Observed)
       return isWhole || spec.imageName === declared.spec?.imageName
         ? undefined
         : `has the image ${spec.imageName ?? ""}`;
+    }
+    case "Kafka": {
+      const isReady = status.conditions?.some((each) => each.type === "Ready" && each.status === "True");
+      const isDone = isReady && status.observedGeneration === live.metadata?.generation;
+      // With unchanged settings, an update must not wait for an operator that cannot finish.
+      return isDone || isDeepStrictEqual(kafkaNodesOf(live), kafkaNodesOf(declared)) ? undefined : unfinished;
     }
     default:
       return undefined;

@@ -26,10 +26,11 @@ const lists = {
 /** The objects of a running layer by kind, without the kinds that the user may not read. */
 export type ObservedObjects = Readonly<Record<string, readonly Observed[] | undefined>>;
 
-export async function observeObjects(api: ClusterApi): Promise<ObservedObjects> {
+export async function observeObjects(api: ClusterApi, { hasStrimzi = false } = {}): Promise<ObservedObjects> {
   const read = async ([kind, path]: [string, string]) =>
     [kind, (await api.lookUp<List<Observed>>(path)).object?.items] as const;
-  const observed = Object.fromEntries(await Promise.all(Object.entries(lists).map(read)));
+  const all = { ...lists, ...(hasStrimzi && { Kafka: "/apis/kafka.strimzi.io/v1/namespaces/nx-broker/kafkas" }) };
+  const observed = Object.fromEntries(await Promise.all(Object.entries(all).map(read)));
   observed["HorizontalPodAutoscaler"] ??= await inferAutoscalers(api);
   return observed;
 }

@@ -61,7 +61,9 @@ async function findProvider(name: string, options: PluginOptions): Promise<Plugi
   if (onUserPath !== undefined) return { kind, name, version, program: onUserPath, origin: "PATH" };
   const userHome = process.env["PULUMI_HOME"] ?? path.join(homedir(), ".pulumi");
   const installed = path.join(userHome, "plugins", `resource-${name}-v${version}`, program);
-  if (isExecutable(installed)) return { kind, name, version, program: installed, origin: "Pulumi's plugin cache" };
+  // A link in the state's own home would become a link to itself.
+  if (path.resolve(userHome) !== path.resolve(options.home) && isExecutable(installed))
+    return { kind, name, version, program: installed, origin: "Pulumi's plugin cache" };
   const download = await downloadPlugin(name, version, options);
   if (download !== undefined) return { kind, name, version, program: download, origin: "downloaded" };
   const build = goBuilds[name];

@@ -15,6 +15,7 @@ afterEach(() => void jest.restoreAllMocks());
 
 test.each([
   ["redis", "mirror:5000/valkey/redis:7-alpine", "valkey/valkey:9", [/^refused/]],
+  ["redis", "redis:7-alpine", "redis:7.2.7-alpine", [/^refused/]],
   ["redis", "redis:8.2", "valkey/valkey:9", [/^refused/]],
   ["redis", "redis:7.2.4-alpine", "valkey/valkey:9", []],
   ["redis", "valkey/valkey:8", "valkey/valkey:9", []],
@@ -61,6 +62,20 @@ test.each(["existing", "install"])("a Strimzi that no table knows tells its vers
   };
   expect(await errorsWith("4.2.2")).toEqual([]);
   expect(await errorsWith("4.1.1")).toEqual(matching(/^error: .*Strimzi 1\.3\.1, which runs 4\.2\.2,/));
+});
+
+test.each([
+  [{ version: "4.2.0" }, [/^warning.* rises.*metadataVersion 4\.1-IV1/]],
+  [{ version: "4.2.0", metadataVersion: "4.1-IV1" }, []],
+  [{ metadataVersion: "4.0" }, [/^warning.*cannot be decreased/]],
+])("on Kafka's metadata of 4.1, %j: %p", async (given, expected) => {
+  const has = [...definitions, { ...kafka(), status: { kafkaMetadataVersion: "4.1-IV1" } }];
+  const found = await findings({
+    settings: { kafka: { implementation: "strimzi", strimzi: given } },
+    has,
+    plans: [kafka()],
+  });
+  expect(found.filter((text) => text.includes("metadata version"))).toEqual(matching(...expected));
 });
 
 test("a Kubernetes provider that adopts no objects is a warning", async () => {

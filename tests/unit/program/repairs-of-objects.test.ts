@@ -89,6 +89,22 @@ describe("an update applies again", () => {
     expect(repaired(kind, { [kind]: [{ metadata, ...whole }] }, declared)).toEqual({ isReplaced: false });
   });
 
+  test("Kafka on Strimzi with an unfinished change that is taken back, but not with one that stays", () => {
+    const spec = (threads: number) => ({ kafka: { config: { "num.io.threads": threads } } });
+    const live = (observedGeneration: number) => ({
+      Kafka: [
+        {
+          metadata: { ...metadata, generation: 2 },
+          spec: spec(16),
+          status: { observedGeneration, conditions: [{ type: "Ready", status: "True" }] },
+        },
+      ],
+    });
+    expect(repaired("Kafka", live(1), { spec: spec(8) }).time).toBeDefined();
+    expect(repaired("Kafka", live(1), { spec: spec(16) }).time).toBeUndefined();
+    expect(repaired("Kafka", live(2), { spec: spec(8) }).time).toBeUndefined();
+  });
+
   test("a missing Job, but none that the user may not look for", () => {
     expect(repaired("Job", { Job: [] }).isReplaced).toBe(true);
     expect(repaired("Job", {})).toEqual({ isReplaced: false });

@@ -27,8 +27,11 @@ fi
 tool=$1
 shift
 case $tool in
-  kafka-console-consumer.sh) option=--consumer.config ;;
+  kafka-console-consumer.sh | kafka-consumer-perf-test.sh) option=--consumer.config ;;
   kafka-console-producer.sh) option=--producer.config ;;
+  kafka-producer-perf-test.sh)
+    exec "$tool" ${KAFKA_CLIENT:+--producer.config "$KAFKA_CLIENT"} --producer-props "bootstrap.servers=$KAFKA" "$@"
+    ;;
   kafka-leader-election.sh) option=--admin.config ;;
   *) option=--command-config ;;
 esac

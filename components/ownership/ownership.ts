@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { openClusterApi, type ClusterApi, type ObjectReference } from "../cluster/api.ts";
 import { Gate } from "../workarounds/gate.ts";
-import { applyAlways } from "../workarounds/sdk.ts";
+import { applyAlways, whenRegistered } from "../workarounds/sdk.ts";
 import { keepValues } from "./adoption.ts";
 import { refusalOfSelectors } from "./hand-made/labels.ts";
 import { isPreparation } from "./takeover-plan.ts";
@@ -99,7 +99,11 @@ export class Ownership {
       return { state, provider: clusterProvider(route, { parent, ...held }) };
     }
     const provider = clusterProvider(route, { parent, hooks: { beforeCreate, beforeUpdate: [this.#beforeNewRoute] } });
-    const state = this.#identify({ parent, dependsOn: [provider], hooks: { beforeCreate: [this.#beforeNewId] } });
+    const state = this.#identify({
+      parent,
+      dependsOn: whenRegistered(provider),
+      hooks: { beforeCreate: [this.#beforeNewId] },
+    });
     return { state, provider };
   }
 

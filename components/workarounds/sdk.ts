@@ -21,3 +21,10 @@ export function freezeMessage(error: Error): void {
   const { message } = error;
   Object.defineProperty(error, "message", { get: () => message, set: () => undefined });
 }
+
+/**
+ * For `dependsOn`: waits for a resource, and records no dependency. If a later run registers the two in the other order, a recorded one
+ * fails `pulumi up --target` with "Duplicate resource URN".
+ */
+export const whenRegistered = ({ urn }: pulumi.Resource): Promise<[]> =>
+  (urn as unknown as { promise(): Promise<string> }).promise().then(() => []);

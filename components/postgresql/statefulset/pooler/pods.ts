@@ -75,6 +75,8 @@ export const tlsLines = (mode: TlsMode): string =>
     client_tls_sslmode: mode === "required" ? "require" : "prefer",
     client_tls_cert_file: tlsFiles.certificate,
     client_tls_key_file: tlsFiles.key,
+    // No client has a certificate, but without this PgBouncer starts only if the image has public CAs.
+    client_tls_ca_file: tlsFiles.ca,
     server_tls_sslmode: mode === "required" ? "verify-full" : "prefer",
     server_tls_ca_file: tlsFiles.ca,
   })

@@ -63,6 +63,7 @@ export class Server {
     this.environment = {
       PATH: imagePath,
       PGPORT: String(port),
+      PGSSLMODE: "disable",
       PGDATA: this.data,
       CREDENTIALS: path.join(root, "credentials"),
       PRIMARY_HOST: "127.0.0.1",

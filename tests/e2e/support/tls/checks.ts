@@ -5,7 +5,7 @@ import { createInterface } from "node:readline";
 import { certificateAuthority } from "../../../../components/tls/certificate.ts";
 import { ApplicationPod } from "../application-pod.ts";
 import { sections } from "../clients-page.ts";
-import { succeed } from "../command.ts";
+import { attempt, failure } from "../command.ts";
 import { eventually } from "../eventually.ts";
 import { kubectl } from "../kubernetes.ts";
 import { launch } from "../launcher.ts";
@@ -21,8 +21,11 @@ export function upCommand(daysAgo: number, ...options: readonly string[]) {
   return [command, args, { cwd: usual.cwd, env: { ...usual.env, NODE_OPTIONS, DAYS_AGO: String(daysAgo) } }] as const;
 }
 
-export const up = (daysAgo = 0, ...options: readonly string[]) =>
-  succeed(...upCommand(daysAgo, "--skip-preview", ...options));
+export async function up(daysAgo = 0, ...options: readonly string[]): Promise<string> {
+  const result = await attempt(...upCommand(daysAgo, "--skip-preview", ...options));
+  if (result.code !== 0) throw new Error(failure("pulumi up", result));
+  return result.stdout + result.stderr;
+}
 
 export const publishedCa = () =>
   kubectl(["get", "configmap", "shared-config", "--namespace=nx-backend", "--output=jsonpath={.data.APP_ENV_TLS_CA}"]);

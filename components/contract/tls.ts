@@ -17,6 +17,7 @@ export interface TlsRecord {
   readonly mode: TlsMode;
   /** The end of the servers' certificates, in ISO 8601. */
   readonly expires: string;
+  readonly keyVersion: string;
 }
 
 export const daysLeft = ({ expires }: TlsRecord): number => (Date.parse(expires) - Date.now()) / 86_400_000;

@@ -1,15 +1,12 @@
 /** Compares the setting `tls` with what the servers have. Only reads. */
 import type { ClusterApi } from "../cluster/api.ts";
-import type { PodStatus } from "../cluster/container-problems.ts";
 import { log, Refusal } from "../contract/messages.ts";
-import { daysLeft, modeAnnotation, tlsRecord, tlsSecretOf, trustedCa, type TlsRecord } from "../contract/tls.ts";
+import { daysLeft, tlsRecord, tlsSecretOf, trustedCa, type TlsRecord } from "../contract/tls.ts";
 import type { LiveLayer } from "../ownership/live-layer.ts";
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
-import { tlsModes, type TlsMode } from "../settings/tls.ts";
-import { readDownPods } from "../update/lost-pods.ts";
-import type { Workload } from "../update/obstacles.ts";
 import type { KeyPair } from "./certificate.ts";
+import { readServers, type Servers } from "./live-servers.ts";
 import { authoritySecret, lifetimeYears, servers, stores } from "./servers.ts";
 import { refusalOfJump, warningOfLimits, warningOfStep } from "./steps.ts";
 
@@ -26,7 +23,7 @@ type Found = Pick<LiveLayer, "read" | "former">;
 
 /** @throws Refusal if the servers cannot take the step to the declared mode */
 export async function planTls(api: ClusterApi, found: Found, settings: Settings): Promise<TlsPlan> {
-  const { mode } = settings.tls;
+  const { mode, keyVersion } = settings.tls;
   const configMap = (name: string) =>
     found.read({ apiVersion: "v1", kind: "ConfigMap", metadata: { ...tlsRecord, name } });
   const [ca, recorded] = await Promise.all([trustedCa.configMap, tlsRecord.name].map(configMap));
@@ -49,45 +46,16 @@ export async function planTls(api: ClusterApi, found: Found, settings: Settings)
   const plan = { isStep: record?.mode !== mode, renewal: record && (await renewalOf(record, live)) };
   if (!found.former) return plan;
   const adopted = await readKeyPairs(api);
-  if (adopted[authoritySecret.name]) return { ...plan, adopted };
+  if (adopted[authoritySecret.name]) {
+    const wantsNewKeys = record !== undefined && record.keyVersion !== String(keyVersion);
+    return { ...plan, adopted, renewal: plan.renewal ?? (wantsNewKeys ? "due" : undefined) };
+  }
   if (running.every((each) => each === "off")) return plan;
   await log.warn(
     `Secret ${authoritySecret.namespace}/${authoritySecret.name} is missing, so the takeover makes a new CA and restarts all ` +
       "servers at once. Applications, exporters and the Deployments in nx-search are cut off until you restart them. To avoid that, restore the Secret first",
   );
   return { isStep: true, renewal: "invalid" };
-}
-
-interface Servers {
-  /** Their modes. */
-  readonly running: readonly TlsMode[];
-  /** Why one of them is down. */
-  readonly away: string | undefined;
-}
-
-async function readServers(api: ClusterApi): Promise<Servers> {
-  const namespaces = [...new Set(Object.values(servers).map(({ namespace }) => namespace))];
-  const list = async <Item>(group: string, kind: string) =>
-    (await Promise.all(namespaces.map((name) => api.itemsAt<Item>(`${group}/namespaces/${name}/${kind}`)))).flat();
-  const [pods, sets] = await Promise.all([
-    list<PodStatus & Workload>("/api/v1", "pods"),
-    list<Workload>("/apis/apps/v1", "statefulsets"),
-  ]);
-  // Operators keep their servers together across any change, and Typesense's Raft is the same in all modes.
-  const hasMode = ({ metadata }: Workload) =>
-    /^nx-(redis|kafka|postgresql-(primary|replica))(-\d+)?$/.test(metadata?.name ?? "") &&
-    metadata?.labels?.["strimzi.io/name"] === undefined;
-  const modes = [...pods.filter(hasMode), ...sets.filter(hasMode).map(({ spec }) => spec?.template)].map(
-    (each) => each?.metadata?.annotations?.[modeAnnotation] ?? "off",
-  );
-  const withData = pods.filter(
-    ({ metadata, spec }) =>
-      metadata.name.startsWith("nx-") &&
-      /-\d{1,3}$/.test(metadata.name) &&
-      spec?.volumes?.some((each) => each.persistentVolumeClaim),
-  );
-  const [down] = await readDownPods(api, withData);
-  return { running: tlsModes.filter((mode) => modes.includes(mode)), away: down?.cause };
 }
 
 async function renewalOf(record: TlsRecord, { running, away }: Servers): Promise<TlsPlan["renewal"]> {

@@ -57,6 +57,7 @@ export class Tls extends pulumi.ComponentResource implements LayerTls {
   readonly checksum: pulumi.Output<string>;
   readonly expires: pulumi.Output<string>;
   readonly mode: TlsMode;
+  readonly keyVersion: string;
 
   constructor(name: string, args: TlsArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:Tls", name, {}, opts);
@@ -72,6 +73,7 @@ export class Tls extends pulumi.ComponentResource implements LayerTls {
     const certificates = pulumi.unsecret(pairs.apply((all) => stores.map((store) => all[store].certificate)));
     const endOf = (certificate: string) => Date.parse(new X509Certificate(certificate).validTo);
     this.mode = settings.tls.mode;
+    this.keyVersion = String(settings.tls.keyVersion);
     this.ca = pulumi.unsecret(authority.certificate);
     this.checksum = certificates.apply((all) => sha256(all.join()));
     this.expires = certificates.apply((all) => new Date(Math.min(...all.map(endOf))).toISOString());
@@ -115,9 +117,9 @@ export class Tls extends pulumi.ComponentResource implements LayerTls {
 
 /** Must depend on all stores: until it is written, `status` goes on warning, and the next update repeats a renewal. */
 export class TlsInForce extends pulumi.ComponentResource {
-  constructor(name: string, { mode, expires }: Tls, opts?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, { mode, expires, keyVersion }: Tls, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:TlsInForce", name, {}, opts);
-    configMap(tlsRecord.name, tlsRecord, { mode, expires }, { parent: this });
+    configMap(tlsRecord.name, tlsRecord, { mode, expires, keyVersion }, { parent: this });
     this.registerOutputs();
   }
 }

@@ -5,13 +5,21 @@ import type { Sent } from "../cluster/api.ts";
 import type { Workload } from "./obstacles.ts";
 
 type Kafka = Sent<{
-  spec: { kafka: { version: string; config: object; template: { bootstrapService: V1Service } } };
+  spec: {
+    kafka: {
+      version: string;
+      config: object;
+      listeners: { port: number }[];
+      template: { bootstrapService: V1Service };
+    };
+  };
 }>;
 
 /** What the settings decide of the nodes of Strimzi's `Kafka`. */
 export function kafkaNodesOf({ spec }: Kafka = {}) {
-  const { version, config, template } = spec?.kafka ?? {};
-  return [version, config, template?.bootstrapService?.metadata?.annotations?.["checksum/pools"]];
+  const { version, config, listeners, template } = spec?.kafka ?? {};
+  const ports = listeners?.map(({ port }) => port);
+  return [version, config, ports, template?.bootstrapService?.metadata?.annotations?.["checksum/pools"]];
 }
 
 /** A workload, an autoscaler, or an operator's `Cluster` or `Kafka`. Of other kinds only the metadata is read. */

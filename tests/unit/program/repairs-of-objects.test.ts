@@ -89,8 +89,10 @@ describe("an update applies again", () => {
     expect(repaired(kind, { [kind]: [{ metadata, ...whole }] }, declared)).toEqual({ isReplaced: false });
   });
 
-  test("Kafka on Strimzi with an unfinished change that is taken back, but not with one that stays", () => {
-    const spec = (threads: number) => ({ kafka: { config: { "num.io.threads": threads } } });
+  test.each([
+    ["config", (threads: number) => ({ kafka: { config: { "num.io.threads": threads } } })],
+    ["listeners", (port: number) => ({ kafka: { listeners: [{ port }] } })],
+  ])("Kafka on Strimzi with an unfinished change of %s that is taken back, but not with one that stays", (_, spec) => {
     const live = (observedGeneration: number) => ({
       Kafka: [
         {

@@ -16,7 +16,11 @@ const configMap = (name: string, data = {}) => ({
   data,
 });
 const record = (days: number) =>
-  configMap("nx-tls", { mode: "required", expires: new Date(Date.now() + days * 86_400_000).toISOString() });
+  configMap("nx-tls", {
+    mode: "required",
+    keyVersion: "1",
+    expires: new Date(Date.now() + days * 86_400_000).toISOString(),
+  });
 const servers = (...modes: string[]) =>
   modes.map((mode, ordinal) => ({
     apiVersion: "v1",
@@ -30,15 +34,13 @@ const servers = (...modes: string[]) =>
   }));
 const lostNode = { apiVersion: "v1", kind: "Node", metadata: { name: "a" } };
 
+const settingsWith = (tls: object, more = {}) =>
+  readSettings("bana-data-layer", {}, { cluster: { context: "a", clientPorts: "authenticated" }, tls, ...more });
+
 function plan(mode: string, objects: readonly TestObject[], more = {}) {
-  const settings = readSettings(
-    "bana-data-layer",
-    {},
-    { cluster: { context: "a", clientPorts: "authenticated" }, tls: { mode }, ...more },
-  );
   // As the role for previews.
   const api = clusterWith([configMap("nx-tls-ca"), ...objects], /secrets/);
-  return planTls(api, api, settings);
+  return planTls(api, api, settingsWith({ mode }, more));
 }
 
 test.each([
@@ -90,4 +92,20 @@ test.each([
 ])("with %d days left and the lost nodes %j, the renewal is %s", async (days, lost, renewal) => {
   expect(await plan("required", [record(days), ...servers("required"), ...lost])).toEqual({ isStep: false, renewal });
   expect(warnings().includes("Their renewal waits")).toBe(days === 1);
+});
+
+test.each([
+  [1, undefined],
+  [2, "due"],
+])("in a takeover with keyVersion %d, the renewal is %s", async (keyVersion, renewal) => {
+  const authority = {
+    ...configMap("nx-tls-authority", { "tls.key": btoa("a"), "tls.crt": btoa("b") }),
+    kind: "Secret",
+  };
+  const api = clusterWith([authority, record(700), ...servers("required")]);
+  const found = { read: api.read.bind(api), former: {} as never };
+  expect(await planTls(api, found, settingsWith({ mode: "required", keyVersion }))).toMatchObject({
+    renewal,
+    adopted: { "nx-tls-authority": { key: "a", certificate: "b" } },
+  });
 });

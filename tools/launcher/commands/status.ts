@@ -6,6 +6,7 @@ import { daysLeft, expiryWarningDays, tlsRecord, type TlsRecord } from "../../..
 import { namespace as postgresql } from "../../../components/postgresql/cloudnative-pg/names.ts";
 import { searchWorkers } from "../../../components/search/endpoint.ts";
 import { workers } from "../../../components/search/pods.ts";
+import { readServers } from "../../../components/tls/live-servers.ts";
 import { status } from "../../local/index.ts";
 import { jobReports, jobStores } from "../backups/jobs.ts";
 import { readJobBackups } from "../backups/read.ts";
@@ -187,20 +188,31 @@ function clusterChecks(target: Target, api: ClusterApi): Promise<Report>[] {
       const late = reports.flatMap((report) => report.problems.map((problem) => `${report.store}: ${problem}`));
       return problems("backups  failing", late);
     }),
-    check("tls", async () => {
-      const { data } =
-        (await api.read<{ data: TlsRecord }>({ apiVersion: "v1", kind: "ConfigMap", metadata: tlsRecord })) ?? {};
-      if (data === undefined) return joined([]);
-      const [days, end] = [daysLeft(data), `the servers' certificates are valid until ${data.expires}`];
-      if (days > expiryWarningDays) return { ...problems(`tls      ${data.mode}`, [end]), isWell: true };
-      return problems(`tls      ${days > 0 ? "expiring" : "expired"}`, [
-        `${end}. Renew them with: ${startHint(target)}`,
-      ]);
-    }),
+    check("tls", () => tlsReport(target, api)),
     check("alert", async () =>
       problems("alert    firing", hasMonitoring(target) ? await firingAlerts(await kubectlFor(target)) : []),
     ),
   ];
+}
+
+async function tlsReport(target: Target, api: ClusterApi): Promise<Report> {
+  const record = await api.read<{ data: TlsRecord }>({ apiVersion: "v1", kind: "ConfigMap", metadata: tlsRecord });
+  if (record === undefined) return joined([]);
+  const { mode, expires } = record.data;
+  const [days, end] = [daysLeft(record.data), `the servers' certificates are valid until ${expires}`];
+  const next = (await readServers(api)).running.filter((each) => each !== mode);
+  const update = startHint(target);
+  const report = joined([
+    problems(
+      "tls      changing",
+      next.map((each) => `from ${mode} to ${each}. If no update runs, finish with: ${update}`),
+    ),
+    problems(
+      `tls      ${days > 0 ? "expiring" : "expired"}`,
+      days > expiryWarningDays ? [] : [`${end}. Renew them with: ${update}`],
+    ),
+  ]);
+  return report.isWell ? { ...problems(`tls      ${mode}`, [end]), isWell: true } : report;
 }
 
 function driftChecks(target: Target, api: ClusterApi, { stack }: DeployedStack): Promise<Report>[] {

@@ -63,7 +63,7 @@ export class Writers {
       onLine: (line) => {
         const { stream, id, error } = JSON.parse(line) as { stream: Stream; id: number; error?: string };
         if (error === undefined) this.#arrivals.push({ stream, id, at: Date.now() });
-        else this.#lastErrors[stream] = error;
+        else this.#lastErrors[stream] = `${new Date().toISOString()} ${error}`;
       },
       onErrorLine: (line) => (this.#lastErrors["stderr"] = `${this.#lastErrors["stderr"] ?? ""}\n${line}`.slice(-1000)),
     });
@@ -86,7 +86,8 @@ export class Writers {
     await eventually(
       () => {
         const stalled = wanted.filter((stream) => this.#of(stream).filter(({ id }) => id > now).length < 6);
-        if (stalled.length > 0) throw new Error(`stalled: ${stalled.join(", ")}; ${JSON.stringify(this.#lastErrors)}`);
+        const last = stalled.map((stream) => this.#of(stream).at(-1) ?? { stream });
+        if (last.length > 0) throw new Error(`stalled at ${JSON.stringify(last)}; ${JSON.stringify(this.#lastErrors)}`);
       },
       { timeout: 240 },
     );

@@ -84,7 +84,9 @@ export const expectExamplesToRun = () =>
       .flat()
       .flatMap(({ file, expected }) => (expected === undefined ? [] : [[file, { code: 0, stdout: expected }]]));
     await ask(["clean"]);
-    expect(JSON.parse(await ask(["run", JSON.stringify(files)]))).toMatchObject(Object.fromEntries(printed) as object);
+    const results = JSON.parse(await ask(["run", JSON.stringify(files)])) as Record<string, { code: unknown }>;
+    expect(Object.values(results).filter(({ code }) => code !== 0)).toEqual([]);
+    expect(results).toMatchObject(Object.fromEntries(printed) as object);
   });
 
 export const expectOnlyVerifiedTls = () =>

@@ -98,6 +98,7 @@ export function describeTlsSteps(writers: Writers, limits: readonly string[]): v
     }
     await pulumi("cancel", "--yes");
     await expectRefusal("off");
+    expect((await tryLaunch(["status"])).stdout).toMatch(/^tls +changing.*from offered to required/m);
     expect(await step("required", longAgo)).toContain("Still in clear text");
     await writers.restart();
   });
@@ -125,8 +126,17 @@ export function describeTlsSteps(writers: Writers, limits: readonly string[]): v
 
   test("status and connect work", expectToolsToConnect);
 
-  test("two steps lead back to off, which leaves no object of TLS, and nothing acknowledged is lost", async () => {
+  test("the step back to offered, with a higher keyVersion, replaces the servers' keys and keeps the CA", async () => {
+    const key = () =>
+      kubectl(["get", "secret", "nx-redis-tls", "--namespace=nx-broker", "--output=jsonpath={.data.tls\\.key}"]);
+    const [ca, formerKey] = await Promise.all([publishedCa(), key()]);
+    await configure("tls.keyVersion", "2");
     await step("offered");
+    expect(await key()).not.toBe(formerKey);
+    expect(await publishedCa()).toBe(ca);
+  });
+
+  test("off leaves no object of TLS, and nothing acknowledged is lost", async () => {
     await writers.restart({ APP_ENV_TLS_CA: "" });
     await step("off");
     expect(await kubectl(["get", "secrets,configmaps", "--all-namespaces", "--output=name"])).not.toMatch(/\/nx-.*tls/);

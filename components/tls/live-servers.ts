@@ -2,15 +2,13 @@ import type { ClusterApi } from "../cluster/api.ts";
 import type { PodStatus } from "../cluster/container-problems.ts";
 import { modeAnnotation } from "../contract/tls.ts";
 import { tlsModes, type TlsMode } from "../settings/tls.ts";
-import { readDownPods } from "../update/lost-pods.ts";
 import type { Workload } from "../update/obstacles.ts";
 import { servers } from "./servers.ts";
 
-export interface Servers {
+interface Servers {
   /** Their modes. */
   readonly running: readonly TlsMode[];
-  /** Why one of them is down. */
-  readonly away: string | undefined;
+  readonly withData: readonly PodStatus[];
 }
 
 export async function readServers(api: ClusterApi): Promise<Servers> {
@@ -34,6 +32,5 @@ export async function readServers(api: ClusterApi): Promise<Servers> {
       /-\d{1,3}$/.test(metadata.name) &&
       spec?.volumes?.some((each) => each.persistentVolumeClaim),
   );
-  const [down] = await readDownPods(api, withData);
-  return { running: tlsModes.filter((mode) => modes.includes(mode)), away: down?.cause };
+  return { running: tlsModes.filter((mode) => modes.includes(mode)), withData };
 }

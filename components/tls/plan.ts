@@ -5,8 +5,10 @@ import { daysLeft, tlsRecord, tlsSecretOf, trustedCa, type TlsRecord } from "../
 import type { LiveLayer } from "../ownership/live-layer.ts";
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
+import type { TlsMode } from "../settings/tls.ts";
+import { readDownPods } from "../update/lost-pods.ts";
 import type { KeyPair } from "./certificate.ts";
-import { readServers, type Servers } from "./live-servers.ts";
+import { readServers } from "./live-servers.ts";
 import { authoritySecret, lifetimeYears, servers, stores } from "./servers.ts";
 import { refusalOfJump, warningOfLimits, warningOfStep } from "./steps.ts";
 
@@ -28,8 +30,8 @@ export async function planTls(api: ClusterApi, found: Found, settings: Settings)
     found.read({ apiVersion: "v1", kind: "ConfigMap", metadata: { ...tlsRecord, name } });
   const [ca, recorded] = await Promise.all([trustedCa.configMap, tlsRecord.name].map(configMap));
   if (mode === "off" && !ca && !recorded) return {};
-  const live = await readServers(api);
-  const { running, away } = live;
+  const { running, withData } = await readServers(api);
+  const away = (await readDownPods(api, withData))[0]?.cause;
   const refusal = refusalOfJump(running, mode);
   if (refusal !== undefined) throw new Refusal(refusal);
   const [first] = running;
@@ -43,7 +45,7 @@ export async function planTls(api: ClusterApi, found: Found, settings: Settings)
   if (mode === "off") return {};
   if (mode === "required") await log.warn(warningOfLimits(settings));
   const record = recorded?.["data"] as TlsRecord | undefined;
-  const plan = { isStep: record?.mode !== mode, renewal: record && (await renewalOf(record, live)) };
+  const plan = { isStep: record?.mode !== mode, renewal: record && (await renewalOf(record, running, away)) };
   if (!found.former) return plan;
   const adopted = await readKeyPairs(api);
   if (adopted[authoritySecret.name]) {
@@ -58,7 +60,8 @@ export async function planTls(api: ClusterApi, found: Found, settings: Settings)
   return { isStep: true, renewal: "invalid" };
 }
 
-async function renewalOf(record: TlsRecord, { running, away }: Servers): Promise<TlsPlan["renewal"]> {
+/** @param away why a server is down */
+async function renewalOf(record: TlsRecord, running: readonly TlsMode[], away?: string): Promise<TlsPlan["renewal"]> {
   const [days, date] = [daysLeft(record), record.expires.slice(0, 10)];
   if (days > (lifetimeYears.server * 365) / 2) return undefined;
   // A rolling restart may take an hour. It stops at a peer that is refused, or away.

@@ -80,3 +80,12 @@ export function endpointAt(mode: TlsMode, end: Endpoint): Endpoint {
   ]);
   return { ...end, ports: Object.fromEntries(ports) };
 }
+
+/**
+ * What a server's container declares. NetworkPolicies keep the ports in clear text open among a store's own pods, for the
+ * steps. At `required` they have names that no Service refers to.
+ */
+export function containerPortsAt(mode: TlsMode, end: Endpoint): Endpoint["ports"] {
+  const former = Object.entries(end.ports).filter(([, port]) => portAt(mode, port) !== port);
+  return { ...endpointAt(mode, end).ports, ...Object.fromEntries(former.map(([name, port]) => [`${name}-off`, port])) };
+}

@@ -4,7 +4,7 @@ import { serviceHost } from "../contract/names.ts";
 import type { Files } from "../kubernetes/config-files.ts";
 import { configFiles, inMemory, literal, secretFiles, type JobPodArgs, type PodArgs } from "../kubernetes/pod.ts";
 import { podHosts } from "../kubernetes/stateful-set.ts";
-import { endpointAt } from "../contract/tls.ts";
+import { containerPortsAt } from "../contract/tls.ts";
 import type { TlsMode } from "../settings/tls.ts";
 import { podCount, redis, redisInit } from "./endpoint.ts";
 import { scriptsTls, tlsOptions } from "./tls.ts";
@@ -137,7 +137,7 @@ export function nodePod({ settings, image, pool, checksums, tlsMode = "off" }: N
       },
       mounts: { data, scripts, credentials, run },
       resources: settings.resources,
-      ports: endpointAt(tlsMode, redis).ports,
+      ports: containerPortsAt(tlsMode, redis),
       // One hour: loading a large append-only file takes long, and counts as alive.
       startupProbe: probe("alive.sh", 1, 5, 3600),
       readinessProbe: probe("ready.sh", 10, 15, 2),

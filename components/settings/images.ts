@@ -25,7 +25,9 @@ export const images = z.strictObject({
   kafka: image()
     .describe("Kafka 4.1. With Strimzi, only the trial of `kafka.config` runs it")
     .default("apache/kafka:4.1.1"),
-  typesense: image().describe("Typesense").default("typesense/typesense:27.1"),
+  typesense: image()
+    .describe("Typesense. With `tls.mode: required`, backups need `openssl` in it")
+    .default("typesense/typesense:27.1"),
   debezium: image()
     .describe(
       "Debezium Connect 3.0. The specification pins 3.0.0; `quay.io/debezium/connect:3.0.8.Final` has later fixes",

@@ -9,7 +9,7 @@ import { fill, readFiles, type Files } from "../../kubernetes/config-files.ts";
 import { configFiles, inMemory, scratch, secretFiles } from "../../kubernetes/pod.ts";
 import type { EnvironmentValue, JobPodArgs, PodArgs } from "../../kubernetes/pod.ts";
 import { brokerNumbers } from "../broker-numbers.ts";
-import { endpointAt } from "../../contract/tls.ts";
+import { containerPortsAt } from "../../contract/tls.ts";
 import type { TlsMode } from "../../settings/tls.ts";
 import { asProperties } from "../../contract/kafka-properties.ts";
 import { authorizer } from "./acls.ts";
@@ -176,7 +176,7 @@ export function brokerPod({ settings, image, pool, checksums, tlsMode = "off" }:
         SERVICE: kafka.host,
         OTHER_SERVICE: "kubernetes.default.svc.cluster.local",
       },
-      ports: endpointAt(tlsMode, kafka).ports,
+      ports: containerPortsAt(tlsMode, kafka),
       // One hour: after a crash the broker recovers every log from its last checkpoint.
       startupProbe: { ...tcpCheck, periodSeconds: 2, timeoutSeconds: 3, failureThreshold: 1800 },
       // A rollout or an eviction continues with the next broker only when this one is in sync again.

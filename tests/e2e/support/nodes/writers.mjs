@@ -10,6 +10,7 @@ import tls from "node:tls";
 import { Cluster } from "ioredis";
 import { Kafka, logLevel, Partitioners } from "kafkajs";
 import pg from "pg";
+import { within } from "../../../../components/search/worker/errors.ts";
 import { fetchTypesense, kafkaOptions, kcatArguments, postgresqlOptions, redisArguments } from "../store-options.ts";
 
 const [command] = process.argv.slice(2);
@@ -62,7 +63,7 @@ const consuming = (name) => [
   ...["-Xsocket.timeout.ms=5000", "-Xsocket.connection.setup.timeout.ms=5000"],
 ];
 
-async function typesense(path, body) {
+async function request(path, body) {
   const { env } = process;
   const tried = env.APP_ENV_TYPESENSE_PROTOCOL;
   const response = await fetchTypesense(`/collections${path}`, {
@@ -78,6 +79,8 @@ async function typesense(path, body) {
   if (!response.ok && response.status !== 409) throw new Error(`${response.status} ${text}`);
   return text;
 }
+/** A `fetch` of Node.js 22 to a node that stops may never settle, in spite of its signal. */
+const typesense = (path, body) => within(timeout / 1000 + 1, request(path, body));
 const documentsOf = async (name) =>
   linesOf(await typesense(`/${name}/documents/export`)).map((line) => JSON.parse(line).id);
 

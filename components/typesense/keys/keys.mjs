@@ -51,7 +51,12 @@ async function reconcile() {
 // As process 1, Node would ignore the signal.
 process.on("SIGTERM", () => process.exit());
 const probes = createServer((socket) => socket.destroy());
+// A `fetch` to a node that stops may never settle, in spite of its signal.
+const watchdog = setTimeout(() => {
+  throw new Error("a round has not ended in five minutes");
+}, 300_000);
 for (;;) {
+  watchdog.refresh();
   const isAsDeclared = await reconcile().catch((error) => console.error(error.message, error.cause?.code ?? ""));
   if (isAsDeclared && !probes.listening) probes.listen(Number(PORT));
   await sleep(probes.listening ? Number(INTERVAL_MS) : 1000);

@@ -23,6 +23,8 @@ func main() {
 	options := exporter.Options{MetadataRefreshInterval: "30s", OffsetShowAll: true, TopicWorkers: 100, MaxOffsets: 1000}
 	kingpin.Flag("kafka.server", "Address (host:port) of a broker.").Required().StringsVar(&options.Uri)
 	kingpin.Flag("kafka.version", "Version of the protocol.").Default("2.0.0").StringVar(&options.KafkaVersion)
+	kingpin.Flag("tls.enabled", "Connect with TLS.").BoolVar(&options.UseTLS)
+	kingpin.Flag("tls.ca-file", "The CA of the brokers.").StringVar(&options.TlsCAFile)
 	kingpin.Parse()
 
 	logger := log.NewLogfmtLogger(log.NewSyncWriter(os.Stderr))

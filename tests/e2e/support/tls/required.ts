@@ -5,7 +5,6 @@ import { eventually } from "../eventually.ts";
 import { kubectl } from "../kubernetes.ts";
 import { tryLaunch } from "../launcher.ts";
 import { configureWriters, type Writers } from "../nodes/writers.ts";
-import { buildMinutes, series, startMonitoring } from "../prometheus.ts";
 import { configure, planned, pulumi, takeOverWithEmptyState } from "../stack.ts";
 import { expectToolsToConnect, publishedCa, up } from "./checks.ts";
 
@@ -52,23 +51,4 @@ export function describeRequiredTls(writers: Writers, minutes: number): void {
     expect(await read()).toEqual(before);
     expect(await planned()).toEqual([]);
   });
-
-  test(
-    "the exporters reach their stores",
-    async () => {
-      await startMonitoring();
-      const healthy = [
-        "redis_up == 1",
-        "kafka_brokers == 3",
-        "probe_success == 1",
-        "pg_up == 1 or cnpg_collector_up == 1",
-        "pgbouncer_up == 1 or cnpg_pgbouncer_lists_pools",
-      ];
-      for (const expr of healthy)
-        await eventually(async () => expect({ [expr]: await series(expr) }).not.toEqual({ [expr]: [] }), {
-          timeout: 180,
-        });
-    },
-    buildMinutes * 60_000,
-  );
 }

@@ -20,6 +20,7 @@ const ask = async (...args: string[]): Promise<unknown> => JSON.parse(await clie
 const up = () => pulumi("up", "--yes", "--skip-preview", "--suppress-outputs");
 const tool = (command: string) => launch(["connect", "kafka", "--", ...command.split(" ")]);
 const events = "nx_seller_core.public.acknowledged";
+const failures: number[] = [];
 
 beforeAll(async () => {
   await chooseStrimzi();
@@ -77,7 +78,7 @@ test("a drain ends, and loses nothing", async () => {
 test("while a node is dead, writes go on, status fails, and an update adds a user's right", async () => {
   const node = await nodeOf(await primaryPod());
   await kill(node);
-  const diedAt = Date.now();
+  failures.push(Date.now());
   try {
     await noticedAsLost(node);
     await writers.flow();
@@ -90,7 +91,7 @@ test("while a node is dead, writes go on, status fails, and an update adds a use
   }
   await redundant();
   await up();
-  expect(await writers.losses(diedAt)).toEqual([]);
+  expect(await writers.losses(...failures)).toEqual([]);
   expect(await planned()).toEqual([]);
 });
 
@@ -105,4 +106,13 @@ test.each(["offered", "required"])("the step to tls.mode %s keeps all streams fl
 test("with tls.mode required, only verified TLS connects", async () => {
   await expectOnlyVerifiedTls();
   await expectToolsToConnect();
+});
+
+test("the step back, with new keys, loses nothing", async () => {
+  await configure("tls.mode", "offered");
+  await configure("tls.keyVersion", "2");
+  await up();
+  await writers.flow();
+  await writers.restart({ APP_ENV_TLS_CA: "" });
+  expect(await writers.losses(...failures)).toEqual([]);
 });

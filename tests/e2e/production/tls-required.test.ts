@@ -11,6 +11,8 @@ import { describeRequiredTls } from "../support/tls/required.ts";
 const writers = new Writers();
 const connect = (store: string, ...args: string[]) => launch(["connect", store, "--", ...args]);
 
+// Leaves room on the node for the recovered cluster.
+beforeAll(() => configure("kafka.resources.requests.cpu", "50m"));
 describeRequiredTls(writers, 9);
 
 test("a failover loses nothing", async () => {

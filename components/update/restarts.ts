@@ -5,7 +5,11 @@ import type { Workload } from "./obstacles.ts";
 import { titleOf } from "./writes.ts";
 
 type Changed = Workload & {
-  readonly spec?: { readonly postgresql?: { readonly parameters?: Readonly<Record<string, string>> } };
+  readonly spec?: {
+    readonly imageName?: string;
+    readonly resources?: object;
+    readonly postgresql?: { readonly parameters?: Readonly<Record<string, string>> };
+  };
 };
 
 /** The labels of the pods that this change stops before their replacements run; undefined if it stops none. */
@@ -30,9 +34,12 @@ function restartOfCluster(before: Changed, after: Changed): string | undefined {
   // The first parameter of a library loads it, and the last one unloads it.
   const isAlone = (name: string) =>
     [now, wanted].some((all) => !Object.keys(all).some((other) => other.split(".")[0] === name.split(".")[0]));
-  const restarting = changed.filter(
-    (name) => readAtStart.test(name) || (/^(auto_explain|pgaudit)\./.test(name) && isAlone(name)),
-  );
+  const restarting = [
+    ...(["imageName", "resources"] as const).filter(
+      (field) => !isDeepStrictEqual(before.spec?.[field], after.spec?.[field]),
+    ),
+    ...changed.filter((name) => readAtStart.test(name) || (/^(auto_explain|pgaudit)\./.test(name) && isAlone(name))),
+  ];
   if (restarting.length > 0) return `restarts its instances one at a time for ${restarting.join(", ")}; writes pause`;
   return changed.length > 0 ? `reloads ${changed.join(", ")}, which takes no restart` : undefined;
 }

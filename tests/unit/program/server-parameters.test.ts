@@ -139,6 +139,13 @@ test.each<[object, object, string | undefined]>([
   expect(describeRestart(cluster(before), cluster(after))).toBe(text && `Cluster one ${text}`);
 });
 
+test("the preview says that another image restarts CloudNativePG's instances", () => {
+  const cluster = { apiVersion: "postgresql.cnpg.io/v1", kind: "Cluster", metadata: { name: "one" } };
+  expect(describeRestart({ spec: { imageName: "a" } }, { ...cluster, spec: { imageName: "b" } })).toContain(
+    "one at a time for imageName",
+  );
+});
+
 test("the trial knows what CloudNativePG has deployed, and stays the same once its own values are", () => {
   const parameters = { "pgaudit.log": "dll", jit: "off" };
   const settings = settingsWith({

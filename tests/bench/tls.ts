@@ -19,19 +19,21 @@ async function writesPerSecond(): Promise<Record<string, number>> {
   return inTurns(3, Object.fromEntries(stores.map((store) => [store, measure(store)]))).finally(() => pod.remove());
 }
 
-/** Leaves the layer at `required`, so it comes last. */
+/** Minutes lie between the modes, so `off` is measured before and after, and the better run counts. */
 export async function tls(): Promise<Measurement[]> {
   await configure("cluster.clientPorts", "authenticated");
   await stepTo("off");
-  const off = await writesPerSecond();
+  const before = await writesPerSecond();
   await stepTo("offered", "required");
   const required = await writesPerSecond();
+  await stepTo("offered", "off");
+  const after = await writesPerSecond();
   return stores.map((store) =>
     throughput(
       `${store}, writes of 1 kB at tls.mode required vs. off`,
       required[store] ?? NaN,
       minimumRatio,
-      off[store] ?? NaN,
+      Math.max(before[store] ?? NaN, after[store] ?? NaN),
       "/s",
     ),
   );

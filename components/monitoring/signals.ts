@@ -112,8 +112,10 @@ export const redis = {
   /** Slots that a master serves, of 16384. `redis_cluster_state` would stay ok without some. */
   slots: `(max by (${layer}) (redis_cluster_slots_ok{${broker}}) or 0 * ${redisUp})`,
   memory: `redis_memory_used_bytes{${broker}} / redis_memory_max_bytes{${broker}}`,
-  /** Refused commands a second, by error. */
-  refused: `sum by (${layer}, err) (rate(redis_errors_total{${broker}, err=~"OOM|NOREPLICAS|MISCONF|CLUSTERDOWN"}[2m]))`,
+  /** Refused commands a second, by error. A node that starts says CLUSTERDOWN for a moment, and in a rollout each does in turn. */
+  refused:
+    `sum by (${layer}, err) (rate(redis_errors_total{${broker}, err=~"OOM|NOREPLICAS|MISCONF|CLUSTERDOWN"}[2m]) unless ` +
+    `(redis_errors_total{${broker}, err="CLUSTERDOWN"} and on (${layer}, instance) redis_uptime_in_seconds{${broker}} < 180))`,
   replicasOfMasters: `redis_connected_slaves{${broker}} and on (${layer}, instance) redis_instance_info{${broker}, role="master"}`,
   commands: `sum by (${layer}) (rate(redis_commands_processed_total{${broker}}[5m]))`,
 };

@@ -31,6 +31,16 @@ export const redisCases: readonly Case[] = [
     when: "a node is full",
     series: { [`redis_errors_total${broker('instance="a", err="OOM"')}`]: { perMinute: [0, 100] } },
   },
+  ...[60, 3600].map((uptime): Case => ({
+    alert: "BanaRedisRefusesWrites",
+    stack: "staging",
+    when: `nodes that have run for ${uptime} s say that the cluster is down`,
+    fires: uptime > 60,
+    series: {
+      [`redis_errors_total${broker('instance="a", err="CLUSTERDOWN"')}`]: { perMinute: [0, 100] },
+      [`redis_uptime_in_seconds${broker('instance="a"')}`]: always(uptime),
+    },
+  })),
   {
     alert: "BanaRedisReplicaMissing",
     stack: "production",

@@ -1,7 +1,7 @@
 ConfigMap nx-search/nx-typesense-keys (not in production):
   apiVersion: v1
   data:
-    keys.mjs: components/typesense/keys/keys.mjs 15fefdafa109
+    keys.mjs: components/typesense/keys/keys.mjs f562e1ed669c
   kind: ConfigMap
   metadata:
     labels:
@@ -39,7 +39,7 @@ Deployment nx-search/nx-typesense-keys (not in production):
         annotations:
           checksum/api-key: 53c7d92e6d2bc7a198ddd6db2d29cc1c4d046a7d9e87551e3ed10cdbb8baed85
           checksum/client-reports: 93cfded06bb8168fe3ba1a8425f18885c4dacaa635e6655e5c35b422a5a47cfc
-          checksum/files: 041455a8f40d8ff6161ab642a30402766e965bd0d82facbbd527733c201555f4
+          checksum/files: 2331949b6a7fea58f5ea55ca31111bc531e99c487d776c185ab57c6412eb942c
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: nx-typesense-keys

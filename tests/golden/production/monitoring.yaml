@@ -279,7 +279,7 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
               description: "First: kubectl --namespace nx-broker exec service/nx-redis -- sh /scripts/check.sh"
               runbook_url: docs/on-call.md#redis-refuses-writes
               summary: Redis answers applications with {{ $labels.err }}
-            expr: sum by (cluster, prometheus, err) (rate(redis_errors_total{namespace="nx-broker", err=~"OOM|NOREPLICAS|MISCONF|CLUSTERDOWN"}[2m])) > 0
+            expr: sum by (cluster, prometheus, err) (rate(redis_errors_total{namespace="nx-broker", err=~"OOM|NOREPLICAS|MISCONF|CLUSTERDOWN"}[2m]) unless (redis_errors_total{namespace="nx-broker", err="CLUSTERDOWN"} and on (cluster, prometheus, instance) redis_uptime_in_seconds{namespace="nx-broker"} < 180)) > 0
             for: 3m
             labels:
               severity: critical

@@ -43,7 +43,7 @@ ConfigMap nx-internal/nx-dashboard-postgresql (not in staging):
 ConfigMap nx-internal/nx-dashboard-redis (not in staging):
   apiVersion: v1
   data:
-    redis.json: components/monitoring/dashboards/redis.json bf340756c1a6
+    redis.json: components/monitoring/dashboards/redis.json a8a0299b7ad0
   kind: ConfigMap
   metadata:
     annotations:

@@ -19,7 +19,10 @@ async function writesPerSecond(): Promise<Record<string, number>> {
   return inTurns(3, Object.fromEntries(stores.map((store) => [store, measure(store)]))).finally(() => pod.remove());
 }
 
-/** Minutes lie between the modes, so `off` is measured before and after, and the better run counts. */
+/**
+ * Minutes lie between the modes, so `off` is measured before and after, and the better run counts.
+ * Leaves `cluster.clientPorts` changed, so it comes last.
+ */
 export async function tls(): Promise<Measurement[]> {
   await configure("cluster.clientPorts", "authenticated");
   await stepTo("off");

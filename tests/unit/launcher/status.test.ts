@@ -1,4 +1,5 @@
 import { beforeEach, expect, jest, test } from "@jest/globals";
+import { modeAnnotation } from "../../../components/contract/tls.ts";
 import { clusterWith, type TestObject } from "../program/cluster.ts";
 
 const namespace = "nx-broker";
@@ -65,6 +66,11 @@ test.each([
 
 test("without the state, the cluster is still checked", async () => {
   expect(await status(/^state$|batch/)).toMatch(/^pod .*^stack +unknown +not logged in.*^backups /ms);
+});
+
+test("an unfinished first step to TLS is reported, though only a finished one leaves a record", async () => {
+  const metadata = { ...pod.metadata, annotations: { [modeAnnotation]: "offered" } };
+  expect(await status(/^$/, [{ ...pod, metadata, status: {} }])).toMatch(/^tls +changing +from off to offered/m);
 });
 
 const unready = { type: "Ready", status: "False", lastTransitionTime: "2026-01-01T12:00:00Z" };

@@ -197,21 +197,17 @@ function clusterChecks(target: Target, api: ClusterApi): Promise<Report>[] {
 
 async function tlsReport(target: Target, api: ClusterApi): Promise<Report> {
   const record = await api.read<{ data: TlsRecord }>({ apiVersion: "v1", kind: "ConfigMap", metadata: tlsRecord });
-  if (record === undefined) return joined([]);
-  const { mode, expires } = record.data;
-  const [days, end] = [daysLeft(record.data), `the servers' certificates are valid until ${expires}`];
+  const mode = record?.data.mode ?? "off";
   const next = (await readServers(api)).running.filter((each) => each !== mode);
   const update = startHint(target);
-  const report = joined([
-    problems(
-      "tls      changing",
-      next.map((each) => `from ${mode} to ${each}. If no update runs, finish with: ${update}`),
-    ),
-    problems(
-      `tls      ${days > 0 ? "expiring" : "expired"}`,
-      days > expiryWarningDays ? [] : [`${end}. Renew them with: ${update}`],
-    ),
-  ]);
+  const step = problems(
+    "tls      changing",
+    next.map((each) => `from ${mode} to ${each}. If no update runs, finish with: ${update}`),
+  );
+  if (record === undefined) return step;
+  const [days, end] = [daysLeft(record.data), `the servers' certificates are valid until ${record.data.expires}`];
+  const ending = days > expiryWarningDays ? [] : [`${end}. Renew them with: ${update}`];
+  const report = joined([step, problems(`tls      ${days > 0 ? "expiring" : "expired"}`, ending)]);
   return report.isWell ? { ...problems(`tls      ${mode}`, [end]), isWell: true } : report;
 }
 

@@ -22,11 +22,12 @@ export async function timed(command: string, args: readonly string[], options: C
 
 /**
  * Interleaves several measurements, so that a change of the machine's speed affects all of them.
- * @returns the median of each
+ * @returns the chosen value of each
  */
 export async function inTurns<Name extends string>(
   rounds: number,
   measures: Readonly<Record<Name, () => Promise<number>>>,
+  choose: (values: readonly number[]) => number = median,
 ): Promise<Record<Name, number>> {
   const all = Object.entries<() => Promise<number>>(measures).map(([name, measure]) => ({
     name,
@@ -36,7 +37,7 @@ export async function inTurns<Name extends string>(
   for (let round = 0; round < rounds; round++) {
     for (const { measure, values } of all) values.push(await measure());
   }
-  return Object.fromEntries(all.map(({ name, values }) => [name, median(values)])) as Record<Name, number>;
+  return Object.fromEntries(all.map(({ name, values }) => [name, choose(values)])) as Record<Name, number>;
 }
 
 export function median(values: readonly number[]): number {

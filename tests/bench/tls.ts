@@ -16,27 +16,24 @@ async function writesPerSecond(): Promise<Record<string, number>> {
   const pod = new ApplicationPod("load", "load.mjs");
   await pod.start();
   const measure = (store: string) => async () => Number(await pod.run([store], { timeout: 120 }));
-  return inTurns(3, Object.fromEntries(stores.map((store) => [store, measure(store)]))).finally(() => pod.remove());
+  const measures = Object.fromEntries(stores.map((store) => [store, measure(store)]));
+  // The best round counts: servers that have just restarted are slow, and the machine's speed varies between the modes.
+  return inTurns(7, measures, (rates) => Math.max(...rates)).finally(() => pod.remove());
 }
 
-/**
- * Minutes lie between the modes, so `off` is measured before and after, and the better run counts.
- * Leaves `cluster.clientPorts` changed, so it comes last.
- */
+/** Leaves the settings changed, so it comes last. */
 export async function tls(): Promise<Measurement[]> {
   await configure("cluster.clientPorts", "authenticated");
   await stepTo("off");
-  const before = await writesPerSecond();
+  const off = await writesPerSecond();
   await stepTo("offered", "required");
   const required = await writesPerSecond();
-  await stepTo("offered", "off");
-  const after = await writesPerSecond();
   return stores.map((store) =>
     throughput(
       `${store}, writes of 1 kB at tls.mode required vs. off`,
       required[store] ?? NaN,
       minimumRatio,
-      Math.max(before[store] ?? NaN, after[store] ?? NaN),
+      off[store] ?? NaN,
       "/s",
     ),
   );

@@ -18,7 +18,7 @@ const topic = {
 
 const objects = [...customObjectsOf("production").filter(({ group }) => group === "kafka.strimzi.io"), topic];
 
-// Strimzi's operator cannot run on the embedded cluster. The API server checks its objects, rules in CEL included.
+// Without the operator's images, the API server checks its objects, rules in CEL included.
 (source === undefined ? describe.skip : describe)("the API server accepts Strimzi's objects (BANA_CRDS)", () => {
   beforeAll(async () => {
     await kubectl(["apply", "--server-side", "--filename", source ?? ""]);

@@ -1,4 +1,4 @@
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -60,7 +60,8 @@ test("has type declarations", () => {
     program,
     'import { KubernetesPolicies } from "@bana/kubernetes-policies"; new KubernetesPolicies({ all: "mandatory" });',
   );
+  // The declarations of @pulumi/policy 1.21 export two names that they lack.
   const options = ["--noEmit", "--strict", "--skipLibCheck", "--module", "nodenext", "--target", "es2022"];
-  const output = execFileSync(process.execPath, [compiler, ...options, program], { cwd: directory, encoding: "utf8" });
-  expect(output).toBe("");
+  const result = spawnSync(process.execPath, [compiler, ...options, program], { cwd: directory, encoding: "utf8" });
+  expect(result).toMatchObject({ stdout: "", status: 0 });
 });

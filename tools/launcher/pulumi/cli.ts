@@ -1,6 +1,7 @@
 /** Finds the Pulumi CLI on PATH, downloads it through npm's `pulumi` package, or builds it from its Go module. */
 import { existsSync } from "node:fs";
 import { realpath } from "node:fs/promises";
+import { devNull } from "node:os";
 import path from "node:path";
 import { buildGo, type GoCommand } from "../../local/artifacts/go.ts";
 import type { Reporter } from "../../local/report.ts";
@@ -37,7 +38,8 @@ export async function findCli(cacheDir: string, report: Reporter): Promise<Pulum
 async function installedCli(): Promise<PulumiCli | undefined> {
   const program = onPath("pulumi");
   if (program === undefined) return undefined;
-  const env = { ...process.env, PULUMI_SKIP_UPDATE_CHECK: "true" };
+  // Even `pulumi version` writes a log into its home, by default the user's ~/.pulumi.
+  const env = { ...process.env, PULUMI_HOME: devNull, PULUMI_SKIP_UPDATE_CHECK: "true" };
   const { code, stdout } = await run({ argv: [program, "version"], env, timeoutMs: VERSION_MS });
   const directory = path.dirname(await realpath(program));
   const hasLanguageHost = existsSync(path.join(directory, "pulumi-language-nodejs"));

@@ -53,7 +53,9 @@ test("while npm start waits, it tells an image that cannot be pulled, with pod a
     restoreConfiguration();
     await launch(["start"]);
   }
-  expect((await poolers()).map(({ metadata }) => metadata.uid)).toEqual([old?.metadata.uid]);
+  // A Deployment's rollout does not wait for its terminating pods.
+  const staying = (await poolers()).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+  expect(staying.map(({ metadata }) => metadata.uid)).toEqual([old?.metadata.uid]);
 });
 
 test("plain Pulumi tells a wrong image too; when it is killed, the next update repairs what its state does not know", async () => {

@@ -5,9 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
-import { cacheDirectory } from "../../../tools/launcher/cache-directory.ts";
-import { buildCli, findCli } from "../../../tools/launcher/pulumi/cli.ts";
-import { silentReporter } from "../../unit/silent-reporter.ts";
+import { cliDirectory } from "../launcher/cli-directory.ts";
 
 let outcomes: Record<string, { output: string; error: string; hasData: boolean }>;
 
@@ -15,9 +13,8 @@ let outcomes: Record<string, { output: string; error: string; hasData: boolean }
 beforeAll(async () => {
   const home = mkdtempSync(path.join(tmpdir(), "workarounds-"));
   try {
-    const cli = (await findCli(cacheDirectory(), silentReporter)) ?? (await buildCli(cacheDirectory(), silentReporter));
     const env = {
-      PATH: cli.directory,
+      PATH: await cliDirectory(),
       PULUMI_HOME: home,
       TMPDIR: home,
       PULUMI_BACKEND_URL: `file://${home}`,

@@ -100,12 +100,11 @@ test("capture is healthy while changes get through", async () => {
 });
 
 test("tables that join later are told, and the command that status prints sends their rows", async () => {
-  const tables = ["crm.contacts", "crm.notes"];
-  await sql(
-    primary,
-    `create schema crm authorization nx_seller_operator; create table crm.contacts (id int primary key);
-     create table crm.notes (id int); insert into crm.contacts values (1), (2); insert into crm.notes values (1), (2)`,
-  );
+  const withKey = ["crm.accounts", "crm.contacts"];
+  const tables = [...withKey, "crm.letters", "crm.notes", "crm.tags", "crm.visits"];
+  const create = (name: string) =>
+    `create table ${name} (id int ${withKey.includes(name) ? "primary key" : ""}); insert into ${name} values (1), (2)`;
+  await sql(primary, ["create schema crm authorization nx_seller_operator", ...tables.map(create)].join("; "));
   const captured = await sql(primary, "select unnest(captured) from debezium.declaration");
   for (const [index, name] of [...captured.split("\n"), "crm"].entries())
     await configure(`debezium.capture[${index}]`, name);

@@ -43,8 +43,12 @@ create table if not exists debezium.heartbeat (
 create table if not exists debezium.signal (
   id varchar(64) primary key,
   type varchar(32) not null,
-  data varchar(2048)
+  data text
 );
+-- Up to 0.4.0 the column was too short for a list of tables. Only once, because the lock waits for a snapshot that has read the table.
+select 'alter table debezium.signal alter data type text'
+  from pg_attribute where attrelid = 'debezium.signal'::regclass and attname = 'data' and atttypid <> 'text'::regtype
+\gexec
 grant select, insert, update on debezium.heartbeat, debezium.signal to :"cdc_user";
 \ir declaration.sql
 \ir freshness.sql

@@ -35,13 +35,17 @@ on conflict (id) do update
   set (role, publication, slot, captured) = (excluded.role, excluded.publication, excluded.slot, excluded.captured);
 
 -- Left to people: reading large tables takes its time, and those without a primary key hold up all other events.
+-- One signal for each type: Debezium 3.0 deadlocks when a blocking snapshot is queued behind another.
 create or replace procedure debezium.send_added_tables()
   language sql set search_path = pg_catalog, pg_temp as $$
-  with added as (delete from debezium.added_table returning id)
+  with added as (delete from debezium.added_table returning id),
+  tables as (
+    select case when exists (select from pg_index where indrelid = c.oid and indisprimary) then 'incremental' else 'blocking' end as type,
+           regexp_replace(n.nspname || '.' || c.relname, '[[:punct:]]', '\\\&', 'g') as pattern
+      from added join pg_class c on c.oid = added.id join pg_namespace n on n.oid = c.relnamespace
+  )
   insert into debezium.signal (id, type, data)
-  select gen_random_uuid(), 'execute-snapshot', json_build_object(
-           'type', case when exists (select from pg_index where indrelid = c.oid and indisprimary) then 'incremental' else 'blocking' end,
-           'data-collections', array[regexp_replace(n.nspname || '.' || c.relname, '[[:punct:]]', '\\\&', 'g')])
-    from added join pg_class c on c.oid = added.id join pg_namespace n on n.oid = c.relnamespace;
+  select gen_random_uuid(), 'execute-snapshot', json_build_object('type', type, 'data-collections', array_agg(pattern order by pattern))
+    from tables group by type;
 $$;
 revoke all on routine debezium.unpublished_schemas, debezium.send_added_tables from public;

@@ -1,8 +1,8 @@
 ConfigMap nx-persistent/nx-postgresql-cdc-init:
   apiVersion: v1
   data:
-    cdc.sql: components/debezium/capture/cdc.sql 84598530ec05
-    declaration.sql: components/debezium/capture/declaration.sql da888975f019
+    cdc.sql: components/debezium/capture/cdc.sql 1e1d3e5cff2e
+    declaration.sql: components/debezium/capture/declaration.sql d69d8ce5a4f3
     freshness.sql: components/debezium/capture/freshness.sql 1390af5d4c3b
     heartbeat.sql: components/debezium/capture/heartbeat.sql ddba1150e20e
     lost-worker.sql: components/debezium/capture/lost-worker.sql 4a7d99aa41ee
@@ -344,7 +344,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: d69e23b3a437acc946d6f8ea336726f5f9f5802db85e3577245dd0931e37fbbf
+          checksum/files: b1f4afeac070987d2155902d894c57690a7b31873da4248f7cbe66a4d5fbd6eb
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -5,6 +5,9 @@ config:
     context: bana-production
     storageClass: csi-sc-vnpaycloud
     clientPorts: authenticated
+  bana-data-layer:images:
+    # The default, 3.0.0, can skip changes around a blocking snapshot: docs/change-data-capture.md.
+    debezium: quay.io/debezium/connect:3.7.1.Final
   bana-data-layer:operators:
     # Set `install` and the manifest's `sha256` to let this program install it: docs/install.md.
     strimzi: { mode: existing }

@@ -69,11 +69,11 @@ export const debezium = connect({
   poms: { worker: "debezium/connect/pom.xml", plugin: "debezium/plugin/pom.xml" },
 });
 
-/** The newest 3.0, in stack `local-production`: so the tests cover both versions. */
+/** Production's version, in stack `local-production`. */
 export const newerDebezium = connect({
-  reference: "local.bana/maven-debezium-connect:3.0.8",
-  upstream: "quay.io/debezium/connect:3.0.8.Final",
-  debezium: "3.0.8.Final",
-  kafka: "3.9.0",
-  poms: { worker: "debezium/newer/connect/pom.xml", plugin: "debezium/newer/plugin/pom.xml" },
+  reference: "local.bana/maven-debezium-connect:3.7.1",
+  upstream: "quay.io/debezium/connect:3.7.1.Final",
+  debezium: "3.7.1.Final",
+  kafka: "4.3.2",
+  poms: { worker: "newest/kafka/pom.xml", plugin: "debezium/newer/plugin/pom.xml" },
 });

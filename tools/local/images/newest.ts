@@ -1,5 +1,5 @@
-/** Later versions than the defaults, by their settings. Only the suite `local-versions` builds them. */
-import { connect } from "./debezium.ts";
+/** Later versions than the defaults, by their settings. The suite `local-versions` runs them. */
+import { newerDebezium } from "./debezium.ts";
 import type { Image } from "./image.ts";
 import { kafka } from "./kafka.ts";
 import { postgresqlOf } from "./postgresql.ts";
@@ -12,13 +12,7 @@ export const newestImages = {
     filesystem: { ...kafka.filesystem, maven: { "/opt/kafka/libs": "newest/kafka/pom.xml" } },
     config: kafka.config,
   },
-  debezium: connect({
-    reference: "local.bana/maven-debezium-connect:3.7.1",
-    upstream: "quay.io/debezium/connect:3.7.1.Final",
-    debezium: "3.7.1.Final",
-    kafka: "4.3.2",
-    poms: { worker: "newest/kafka/pom.xml", plugin: "newest/debezium/pom.xml" },
-  }),
+  debezium: newerDebezium,
   redis: {
     reference: "local.bana/conda-redis:8.8",
     upstream: "docker.io/library/redis:8-alpine",

@@ -13,7 +13,7 @@ test("a cluster without operators builds nothing for them", () => {
     "Build image-go-cloudnative-pg-1.30.2",
     "Build image-go-plugin-barman-cloud-0.14.0",
     "Build image-go-versitygw-1.8.0",
-    "Build image-maven-debezium-connect-3.0.8",
+    "Build image-maven-debezium-connect-3.7.1",
     "Build image-pypi-barman-sidecar-0.14.0",
     "Build image-pypi-rclone-1.75.2",
     "Build operator-manifests",

@@ -83,6 +83,11 @@ stalled() {
   [ "$(silence)" -ge "$patience" ]
 }
 
+# Whether a blocking snapshot was requested and never began, as in a deadlock of Debezium before 3.6.
+deadlocked() {
+  stalled && tail -n 1 "$LOGS/snapshot.log" 2>/dev/null | grep -q "Requested 'BLOCKING' snapshot"
+}
+
 # exception STATUS: the first line of the stack trace in a connector's status, and the last cause in it.
 exception() {
   trace=$(printf '%s\n' "$1" | sed -n 's/.*"trace":"//p' | sed 's/\([^\\]\)"}.*/\1/')

@@ -14,7 +14,7 @@ import {
 } from "../kubernetes/pod.ts";
 import { tlsFiles } from "../contract/tls.ts";
 import { asProperties, truststore } from "../contract/kafka-properties.ts";
-import { capture } from "./capture/pods.ts";
+import { capture, heartbeat } from "./capture/pods.ts";
 import { debezium, registration } from "./endpoint.ts";
 
 export const job = registration.pods["app.kubernetes.io/name"];
@@ -71,9 +71,11 @@ export const capturedSchemas = ({ capture: declared }: DebeziumSettings): string
   ...new Set(declared.map(schemaOf)),
 ];
 
-/** The declared schemas and tables as `table.include.list`: regular expressions for table names. */
+/** The declared schemas and tables as `table.include.list`: regular expressions for table names, in the order of a snapshot. */
 const capturedTables = ({ capture: declared }: DebeziumSettings): string =>
-  declared.map((entry) => (entry.includes(".") ? entry.replace(".", "\\.") : `${entry}\\..*`)).join(",");
+  [capture.firstTable, ...declared, capture.lastTable]
+    .map((entry) => (entry.includes(".") ? entry.replace(".", "\\.") : `${entry}\\..*`))
+    .join(",");
 
 /** With this tolerance, Connect also loses events that time out: the producer waits without end for Kafka. */
 const skipBadEvents = {
@@ -118,15 +120,17 @@ export const connectorConfig = (
     "table.include.list": capturedTables(settings),
     // cdc_user may not read partitions, so that a snapshot reads a partitioned table once and not its partitions again.
     "driver.hideUnprivilegedObjects": "true",
-    // One snapshot. The Job that recreates a slot requests another one with a signal: Debezium's own check takes an idle
+    // One snapshot. When a slot is replaced, the heartbeat sends the tables again: Debezium's own check takes an idle
     // slot for one that lost changes, and its snapshot would miss rows deleted before it.
     "snapshot.mode": "initial",
     "internal.log.position.check.enable": "false",
+    "snapshot.select.statement.overrides": capture.firstTable,
+    [`snapshot.select.statement.overrides.${capture.firstTable}`]: capture.firstQuery,
     // The slot is older than the snapshot. With read committed, each table is at least as new as the position where
-    // streaming starts: a change may be captured twice, but none is missed.
+    // streaming starts: a change may be captured twice. If the snapshot is interrupted, deletes are missed: gaps.sql reports that.
     "snapshot.isolation.mode": "read_committed",
     "heartbeat.interval.ms": "5000",
-    "heartbeat.action.query": capture.heartbeat,
+    "heartbeat.action.query": heartbeat(settings),
     "signal.data.collection": capture.signals,
     "tombstones.on.delete": "true",
     // By default Debezium skips `truncate`, and a consumer would keep the rows.
@@ -141,8 +145,9 @@ export const connectorConfig = (
     "topic.creation.default.partitions": String(settings.topicPartitions),
     "topic.creation.default.compression.type": "producer",
     ...(settings.badEvents === "skip" && skipBadEvents),
-    // By default Debezium waits up to 500 ms for the log, and again for its own queue.
-    ...(isUrgent && { "poll.interval.ms": "50", "producer.override.linger.ms": "50" }),
+    // By default Debezium waits up to 500 ms for the log, and again for its own queue. Each chunk of an incremental snapshot would too.
+    "poll.interval.ms": "50",
+    ...(isUrgent && { "producer.override.linger.ms": "50" }),
   };
 };
 

@@ -6,8 +6,9 @@ set -eu
 # restart REASON: ends the worker at once. Kafka Connect would wait for its task for up to a minute, and another worker for the task.
 restart() {
   echo "$1: the worker restarts" >>"$CONTAINER_LOG"
-  # ready.sh would empty it only when something gets through.
+  # The next probe must not find the reason again.
   : >"$problems"
+  : >"$LOGS/snapshot.log"
   kill -KILL "$(cat "$PROCESS")"
   exit 0
 }
@@ -20,5 +21,7 @@ restart() {
 # In this order: what a failed task sent before it failed is no progress.
 code=0
 sh "${0%/*}/ready.sh" || code=$?
+# The database has recorded that snapshot. It repeats it, and reports what the restart may have skipped.
+[ "$code" = 0 ] || ! deadlocked || restart "a blocking snapshot did not begin"
 sh "${0%/*}/restart-failed.sh" || true
 exit "$code"

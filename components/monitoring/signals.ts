@@ -36,6 +36,8 @@ interface PostgresqlSignals {
   readonly keptWal: string;
   /** Seconds that change events are behind the primary; infinite if it cannot tell. */
   readonly captureAge: string;
+  /** Number of reasons why consumers of change events may lack rows or deletes. */
+  readonly captureGaps: string;
   /** Used share of `max_connections`. */
   readonly connections: string;
   /** Seconds that the first client in the pooler's queue has waited. */
@@ -52,6 +54,7 @@ const onStatefulSets: PostgresqlSignals = {
   replicas: `count by (${layer}) (pg_stat_replication_pg_wal_lsn_diff{${persistent}, application_name=~"nx-postgresql-.+", state!="backup"})`,
   keptWal: `max by (${layer}, slot_name) (pg_replication_slots_pg_wal_lsn_diff{${persistent}})`,
   captureAge: `(max by (${layer}) (bana_capture_age_seconds{${persistent}}) or Inf + ${exporterUp})`,
+  captureGaps: `max by (${layer}) (bana_capture_open_gaps{${persistent}})`,
   connections:
     `sum by (${layer}) (pg_stat_activity_count{${persistent}}) ` +
     `/ max by (${layer}) (pg_settings_max_connections{${persistent}})`,
@@ -72,6 +75,7 @@ function onCloudNativePg(servers: string): PostgresqlSignals {
     replicas: `count by (${layer}) (cnpg_pg_replication_is_wal_receiver_up{${servers}} == 1)`,
     keptWal: `max by (${layer}, slot_name) ${ofPrimary(`cnpg_pg_replication_slots_pg_wal_lsn_diff{${servers}}`)}`,
     captureAge: `(max by (${layer}) ${ofPrimary(`cnpg_bana_capture_age_seconds{${servers}}`)} or Inf + ${answers})`,
+    captureGaps: `max by (${layer}) ${ofPrimary(`cnpg_bana_capture_open_gaps{${servers}}`)}`,
     connections:
       `max by (${layer}) (sum by (${layer}, instance) (cnpg_backends_total{${servers}}) ` +
       `/ on (${layer}, instance) cnpg_pg_settings_setting{${servers}, name="max_connections"})`,

@@ -8,3 +8,11 @@ bana_capture:
     - age_seconds:
         usage: GAUGE
         description: Age of the newest commit that is known to have come through the slot into Kafka.
+bana_capture_open:
+  master: true
+  predicate_query: select exists (select from pg_catalog.pg_proc where proname = 'open_gaps')
+  query: select debezium.open_gaps()::float8 as gaps
+  metrics:
+    - gaps:
+        usage: GAUGE
+        description: Reasons why consumers of change events may lack rows or deletes.

@@ -10,10 +10,11 @@ import { liveObject } from "./live.ts";
 
 const connectorIn = (files: V1ConfigMap | undefined) => files?.data?.["connector.json"];
 
-/** The connector's regular expressions, as entries of `debezium.capture`. */
+/** The connector's regular expressions, as entries of `debezium.capture`. The layer's own tables are none. */
 function capturedBy(connector: string): string[] {
   const { "table.include.list": tables = "" } = JSON.parse(connector) as Partial<Record<string, string>>;
-  return tables.split(",").map((table) => table.replace("\\..*", "").replace("\\.", "."));
+  const entries = tables.split(",").map((table) => table.replace("\\..*", "").replace("\\.", "."));
+  return entries.filter((entry) => !entry.startsWith("debezium."));
 }
 
 /** Compares `debezium.capture` with what is captured now. A list in the stack's configuration replaces the default one. */

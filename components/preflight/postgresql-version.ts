@@ -1,5 +1,6 @@
 import type { V1StatefulSet } from "@kubernetes/client-node";
 import type { Settings } from "../settings/index.ts";
+import { setCommand } from "../settings/commands.ts";
 import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
 import { refused, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi, Sent } from "../cluster/api.ts";
@@ -40,6 +41,8 @@ const isServer = (resource: PlannedResource) =>
   kindOf(resource) === "Cluster" ||
   (kindOf(resource) === "StatefulSet" && metadataOf(resource).namespace === "nx-persistent");
 
+const serverImage = (settings: Settings) => (usesCloudNativePg(settings) ? "cloudNativePgPostgresql" : "postgresql");
+
 /** Whether the image of PostgreSQL's servers is of the major version that their data is of. */
 export async function checkPostgresqlVersion(
   cluster: ClusterApi,
@@ -47,7 +50,7 @@ export async function checkPostgresqlVersion(
   planned: readonly PlannedResource[],
 ): Promise<readonly Finding[]> {
   const isOnOperator = usesCloudNativePg(settings);
-  const setting = isOnOperator ? "cloudNativePgPostgresql" : "postgresql";
+  const setting = serverImage(settings);
   const major = majorOf(settings.images[setting]);
   if (major === undefined) return [];
   const servers = await Promise.all(planned.filter(isServer).map((server) => liveObject(cluster, server)));
@@ -71,4 +74,20 @@ export async function checkPostgresqlVersion(
   return [
     warning(`${title}. This program is made for PostgreSQL ${supported}; docs/versions.md says what else has run`),
   ];
+}
+
+/**
+ * With `hideUnprivilegedObjects`, which partitions need, the driver of Debezium 3.0 asks for a privilege that PostgreSQL 18 has removed:
+ * https://github.com/pgjdbc/pgjdbc/issues/4127. A tag that tells no version passes.
+ */
+export function checkDebeziumVersion(_: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
+  const { images } = settings;
+  const major = majorOf(images[serverImage(settings)]) ?? supported;
+  if (major < 18 || !/:3\.0(\.[^/]*|@.*)?$/.test(images.debezium)) return Promise.resolve([]);
+  return Promise.resolve([
+    refused(
+      `images.debezium: ${images.debezium} cannot start on PostgreSQL ${major}. Fix it with: ` +
+        setCommand("images.debezium", "quay.io/debezium/connect:3.7.1.Final"),
+    ),
+  ]);
 }

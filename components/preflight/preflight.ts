@@ -20,7 +20,7 @@ import { checkNamespaces } from "./namespaces.ts";
 import { checkNodes } from "./nodes.ts";
 import { operatorVersionChecks } from "./operator-versions.ts";
 import { checkPlatform } from "./platform.ts";
-import { checkPostgresqlVersion } from "./postgresql-version.ts";
+import { checkDebeziumVersion, checkPostgresqlVersion } from "./postgresql-version.ts";
 import { checkPriorityClass } from "./priority-class.ts";
 import { checkProviderVersion } from "./provider-version.ts";
 import { checkRedisEviction } from "./redis-eviction.ts";
@@ -39,6 +39,7 @@ const checks: readonly Check[] = [
   checkProviderVersion,
   checkStorage,
   checkPostgresqlVersion,
+  checkDebeziumVersion,
   checkRedisFormat,
   checkTypesenseUpgrade,
   checkSingleServer,

@@ -7,6 +7,7 @@ export const alertNames = [
   "BanaPostgresqlClientsWait",
   "BanaPostgresqlArchiveFails",
   "BanaCaptureStopped",
+  "BanaCaptureIncomplete",
   "BanaRedisSlotsUnserved",
   "BanaRedisMemoryUsed",
   "BanaRedisRefusesWrites",

@@ -6,7 +6,7 @@ import { toolOnBroker } from "../e2e/support/kafka.ts";
 import { exec } from "../e2e/support/kubernetes.ts";
 import { database, primary, sql } from "../e2e/support/postgresql.ts";
 import { containerProcess, processes } from "../e2e/support/processes.ts";
-import { type Measurement, noneOf, throughput } from "./measure.ts";
+import { type Measurement, noneOf, seconds, throughput } from "./measure.ts";
 
 const rows = 1_000_000;
 const table = "sale.backfill";
@@ -46,9 +46,8 @@ export async function backfill(): Promise<Measurement[]> {
   const committedAt = Date.now() / 1000;
   const end = await sql(primary, "select pg_current_wal_lsn()");
   const peak = await untilConfirmed(end);
-  const segments = await onBroker("sh", "-c", `stat -c '%Y %s' /var/lib/kafka/data/${topic}-*/*.log`);
-  const column = (index: number) => segments.map((line) => Number(line.split(" ")[index]));
-  const rate = rows / (Math.max(...column(0)) - committedAt);
+  const { writtenAt, bytes } = await segments();
+  const rate = rows / (writtenAt - committedAt);
   const bare = await bareRate(end);
   // After a checkpoint, the first change of each page logs all of it.
   await onPrimary("psql", "--command=checkpoint", `--command=vacuum (freeze) ${table}`);
@@ -60,10 +59,47 @@ export async function backfill(): Promise<Measurement[]> {
     size("WAL of the insert", await number(`select '${end}'::pg_lsn - '${start}'`), 768),
     size("WAL of insert and vacuum", await number(`select pg_current_wal_lsn() - '${start}'`), 768),
     size("peak of the primary's volume", peak, 2048),
-    size("topic on each broker", sum(column(1)), 2048),
+    size("topic on each broker", bytes, 2048),
   ];
+  measurements.push(...(await sendingAgain()));
   await sql(primary, `drop table ${table}`);
   return measurements;
+}
+
+/** The same rows once more in each way. The heartbeat stands for the events of other tables. */
+async function sendingAgain(): Promise<Measurement[]> {
+  const data = JSON.stringify({ type: "blocking", "data-collections": [table] });
+  const before = await events();
+  const blocking = await sent(`insert into debezium.signal values (gen_random_uuid(), 'execute-snapshot', '${data}')`);
+  const incremental = await sent(`call debezium.send_tables('${table}')`);
+  return [
+    throughput("backfill: sent again incrementally vs. blocking", incremental.rate, 0.8, blocking.rate, "rows/s"),
+    seconds("backfill: other tables' events behind meanwhile", incremental.delay, 15),
+    noneOf("backfill: rows sent again missing or repeated", Math.abs((await events()) - before - 2 * rows), 2 * rows),
+  ];
+}
+
+/** Rows a second from Debezium's signal to the topic's last write, and the highest age of the last heartbeat in Kafka. */
+async function sent(request: string): Promise<{ rate: number; delay: number }> {
+  await sql(primary, request);
+  const signalled =
+    "select extract(epoch from active_at) from debezium.reader, debezium.request where ticket is not null";
+  const start = await eventually(async () => (await number(signalled)) || false, { timeout: 180 });
+  const state = "select count(*), extract(epoch from now() - debezium.captured_until()) from debezium.request";
+  let delay = 0;
+  const hasEnded = async () => {
+    const [left, age] = (await sql(primary, state)).split("|").map(Number);
+    delay = Math.max(delay, age ?? NaN);
+    return left === 0;
+  };
+  await eventually(hasEnded, { timeout: 1200, interval: 3 });
+  return { rate: rows / ((await segments()).writtenAt - start), delay };
+}
+
+async function segments(): Promise<{ writtenAt: number; bytes: number }> {
+  const lines = await onBroker("sh", "-c", `stat -c '%Y %s' /var/lib/kafka/data/${topic}-*/*.log`);
+  const column = (index: number) => lines.map((line) => Number(line.split(" ")[index]));
+  return { writtenAt: Math.max(...column(0)), bytes: sum(column(1)) };
 }
 
 /** Resolves with the most bytes that database, WAL and decoding have had meanwhile. */
@@ -92,9 +128,9 @@ async function bareRate(end: string): Promise<number> {
     "--file=/dev/null",
     ...options,
   );
-  const seconds = (performance.now() - started) / 1000;
+  const elapsed = (performance.now() - started) / 1000;
   await sql(primary, "select pg_drop_replication_slot('bare')");
-  return rows / seconds;
+  return rows / elapsed;
 }
 
 async function events(): Promise<number> {

@@ -111,7 +111,8 @@ images cached) and the given parts, by default all:
   pooler        pgbench through PgBouncer with session reset (pgbouncer.resetSession), compared with without
   kafka         kafka-producer-perf-test, compared with the same servers in plain pods
   codec         kafka-producer-perf-test with change events, compressed with gzip and lz4, compared with no compression
-  backfill      events a second for a million rows in one transaction, compared with pg_recvlogical; memory, WAL and disk
+  backfill      events a second for a million rows in one transaction, compared with pg_recvlogical; memory, WAL and disk;
+                the rate of sending them again incrementally, compared with a blocking snapshot
   search        time from a commit until it is searchable, at 200 changes a second, also beside a changed category of 100,000
                 products; a rebuild of a million rows, compared with a plain import, and its memory, with one of ten thousand;
                 that time with 50 collections, compared with one, and their takeover by the other worker

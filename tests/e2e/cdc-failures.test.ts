@@ -111,6 +111,6 @@ describe("a slot that was dropped", () => {
     const problems = "select * from debezium.problems()";
     expect(await sql(primary, problems)).toMatch(/^at .* the replication slot was lost and was created again/);
     await sql(primary, "delete from debezium.lost_slot");
-    expect(await sql(primary, problems)).toBe("");
+    await eventually(async () => expect(await sql(primary, problems)).toBe(""), deadline);
   });
 });

@@ -1,15 +1,7 @@
 import { basename } from "node:path";
 import type { Connection } from "../../components/contract/connection.ts";
 import { problemsOf } from "../../tools/launcher/cluster/store-checks.ts";
-import {
-  type ChangeEvent,
-  debezium,
-  loseSlot,
-  removeApplication,
-  type Running,
-  start,
-  startApplication,
-} from "./support/cdc.ts";
+import { type ChangeEvent, debezium, removeApplication, type Running, start, startApplication } from "./support/cdc.ts";
 import { eventually, type WaitOptions } from "./support/eventually.ts";
 import { exec, isReady, kubectl } from "./support/kubernetes.ts";
 import { tryLaunch } from "./support/launcher.ts";
@@ -179,7 +171,8 @@ describe("a row that is larger than the largest event", () => {
     expect(events.lines.map(({ key }) => key?.id)).not.toContain(30);
     // a snapshot would stop at it again
     await sql(primary, `delete from ${table} where id = 30`);
-    await captureIsHealthy();
+    await checksSay(["debezium.badEvents was skip, which drops events"]);
+    await eventually(isHealthy, deadline);
   });
 });
 
@@ -195,28 +188,6 @@ test("a dropped publication is told, and the command that status prints repairs 
   await arrived(40);
   await checksSay(["the replication slot was lost and was created again"]);
   await sql(primary, "delete from debezium.lost_slot");
-  await captureIsHealthy();
-});
-
-test("a snapshot of a new slot is repeated when the connector restarts in the middle, and nothing is missed", async () => {
-  const large = "finance.a_large";
-  await sql(
-    primary,
-    `create table ${large} (id int primary key, note text);
-     insert into ${large} select n, repeat('x', 500) from generate_series(1, 60000) n`,
-  );
-  await loseSlot(`insert into ${table} values (45)`);
-  const reading = `select count(*) from pg_stat_activity where usename = 'cdc_user' and query like '%a_large%'
-     and backend_type = 'client backend' and xact_start is not null`;
-  await eventually(async () => (await sql(primary, reading)) !== "0", { ...deadline, interval: 0.2 });
-  await worker("POST", "/restart?includeTasks=true");
-
-  await arrived(45);
-  await eventually(
-    async () => (await sql(primary, "select count(*) from debezium.snapshot_request")) === "0",
-    deadline,
-  );
-  await sql(primary, `delete from debezium.lost_slot; drop table ${large}`);
   await captureIsHealthy();
 });
 

@@ -6,7 +6,7 @@ import { newestImages } from "../../tools/local/images/newest.ts";
 import { readSpec } from "../../tools/local/node/spec.ts";
 import { importImages } from "../../tools/local/startup.ts";
 import { pidOf } from "../../tools/local/workers.ts";
-import { debezium, workerGet } from "./support/cdc.ts";
+import { type ChangeEvent, debezium, removeApplication, start, startApplication, workerGet } from "./support/cdc.ts";
 import { eventually } from "./support/eventually.ts";
 import { exec, kubectl } from "./support/kubernetes.ts";
 import { launch } from "./support/launcher.ts";
@@ -66,4 +66,26 @@ test("a new layer starts with all of them, on PostgreSQL 18", async () => {
   expect(await onPrimary("show server_version")).toMatch(/^18\./);
   await expectWhole(writers);
   await writers.remove();
+});
+
+test("on PostgreSQL 18, generated columns block no update that they need not", async () => {
+  const problems = () => onPrimary("select * from debezium.problems()");
+  await onPrimary(`set role nx_seller_operator;
+    create table sale.stored (id int, twice int generated always as (id * 2) stored);
+    create table sale.virtual (id int, twice int generated always as (id * 2));
+    insert into sale.stored values (1); insert into sale.virtual values (1); update sale.stored set id = 2`);
+  expect(await problems()).toContain("PostgreSQL refuses to update or delete rows of sale.virtual,");
+  await onPrimary(
+    "alter table sale.virtual add primary key (id); update sale.virtual set id = 2; call debezium.send_tables()",
+  );
+  await eventually(async () => expect(await problems()).toBe(""), { timeout: 180 });
+  await startApplication();
+  for (const table of ["stored", "virtual"]) {
+    const events = start<ChangeEvent>("follow", `nx_seller_core.sale.${table}`);
+    const expected = table === "stored" ? { op: "u", after: { id: 2, twice: 4 } } : { op: "r", after: { id: 2 } };
+    await eventually(() => expect(events.lines.find(({ op }) => op === expected.op)).toMatchObject(expected)).finally(
+      events.stop,
+    );
+  }
+  await removeApplication();
 });

@@ -69,6 +69,8 @@ describe("a primary whose volume is lost", () => {
     expect(await inRecovery(replica)).toBe("f");
     await write(2);
     expect(await rows(replica)).toBe("1 2");
+    expect(await sql(replica, "select * from debezium.problems()")).toContain("promoted without the lost primary");
+    await sql(replica, "delete from debezium.lost_slot");
   });
 
   test("clones the new primary when it returns with an empty disk, and streams from it", async () => {
@@ -91,6 +93,7 @@ describe("a primary whose volume is lost", () => {
     await write(4);
     expect(await inRecovery(primary)).toBe("f");
     expect(await rows(primary)).toBe("1 2 3 4");
+    expect(await sql(primary, "table debezium.lost_slot")).toBe("");
     await eventually(async () => {
       expect(await standbysOf(primary)).toBe(`${replica.name}|streaming`);
     }, deadline);

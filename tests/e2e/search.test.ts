@@ -182,7 +182,7 @@ test("a truncate, and rows deleted while the slot was lost, leave no old documen
   await isEqual();
   await loseSlot("delete from sale.products where id % 2 = 0");
   await isEqual();
-  await eventually(async () => (await sql("select count(*) from debezium.snapshot_request")) === "0", patience);
+  await eventually(async () => (await sql("select count(*) from debezium.request")) === "0", patience);
   await sql("delete from debezium.lost_slot");
 });
 

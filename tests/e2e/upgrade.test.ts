@@ -9,7 +9,7 @@ import { session } from "./support/session.ts";
 import { User } from "./support/user.ts";
 
 /** Newest first. A clone needs their history: `git fetch --unshallow`. */
-const releases = ["761942e8", "40dec98", "13e2e95", "f1e2291"] as const;
+const releases = ["6c663992", "761942e8", "40dec98", "13e2e95", "f1e2291"] as const;
 const released = process.env["BANA_UPGRADE_FROM"] ?? releases[0];
 if (!releases.some((each) => each === released)) {
   throw new Error(`BANA_UPGRADE_FROM is "${released}". Set it to one of ${releases.join(", ")}`);

@@ -51,6 +51,12 @@ export const localSuites: readonly Suite[] = [
     covers: ["components/debezium", "docs/events.md"],
   },
   {
+    name: "local-gaps",
+    stack: "local",
+    files: ["cdc-completeness"],
+    covers: ["components/debezium", "docs/events.md"],
+  },
+  {
     name: "local-clients",
     stack: "local",
     files: ["ci", "clients-page", "connect", "read-only", "recipes", "userland", "kafka"],

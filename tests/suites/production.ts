@@ -48,6 +48,12 @@ export const productionSuites: readonly Suite[] = [
     covers: ["components/postgresql/cloudnative-pg", "components/debezium"],
   },
   {
+    name: "production-gaps",
+    stack: "local-production",
+    files: production("cdc-completeness"),
+    covers: ["components/debezium", "docs/events.md"],
+  },
+  {
     name: "production-redis",
     stack: "local-production",
     files: [...production("redis-backup", "redis", "silent-loss"), "round-trip"],

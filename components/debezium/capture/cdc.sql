@@ -52,7 +52,11 @@ select 'alter table debezium.signal alter data type text'
 grant select, insert, update on debezium.heartbeat, debezium.signal to :"cdc_user";
 \ir declaration.sql
 \ir freshness.sql
+\ir gaps.sql
 \ir heartbeat.sql
+\ir requests.sql
+\ir signals.sql
+\ir follow.sql
 \ir lost-worker.sql
 \ir problems.sql
 
@@ -77,39 +81,10 @@ select format('alter publication %I set tables in schema debezium, %s', :'public
   from unnest(string_to_array(:'schemas', ' ')) as schema
 \gexec
 
--- PostgreSQL refuses to update a published table whose rows it cannot identify. Rows of a table without a primary key
--- are identified by all columns, for existing tables and for new ones: no update fails because its table is captured.
-create or replace function debezium.identify_rows(tables oid[]) returns void
-  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
-declare
-  unidentified regclass;
-begin
-  for unidentified in
-    select c.oid::regclass
-      from pg_class c
-      join pg_publication_namespace p on p.pnnspid = c.relnamespace
-     where c.relkind in ('r', 'p') and c.relpersistence = 'p' and c.relreplident = 'd'
-       and (tables is null or c.oid = any (tables))
-       and not exists (select from pg_index i where i.indrelid = c.oid and i.indisprimary)
-  loop
-    execute format('alter table %s replica identity full', unidentified);
-  end loop;
-end $$;
-create or replace function debezium.identify_rows_of_new_tables() returns event_trigger
-  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
-begin
-  perform debezium.identify_rows(array(
-    select objid from pg_event_trigger_ddl_commands() where classid = 'pg_class'::regclass and object_type = 'table'
-  ));
-end $$;
-revoke all on function debezium.identify_rows, debezium.identify_rows_of_new_tables from public;
-drop event trigger if exists identify_rows_of_new_tables;
-create event trigger identify_rows_of_new_tables on ddl_command_end
-  when tag in ('CREATE TABLE', 'CREATE TABLE AS', 'SELECT INTO', 'ALTER TABLE')
-  execute function debezium.identify_rows_of_new_tables();
-select debezium.identify_rows(null);
+\ir replica-identity.sql
 \ir partitions.sql
 \ir topic-names.sql
+\ir joined-tables.sql
 
 -- Two kinds of slot are replaced: one that fell further behind than max_slot_wal_keep_size, and one without failover,
 -- which Debezium created because its own was lost.

@@ -38,11 +38,17 @@ export class ChangeDataCapture extends pulumi.ComponentResource {
     const files = readFiles(import.meta.dirname, [
       "cdc.sql",
       "declaration.sql",
+      "follow.sql",
       "freshness.sql",
+      "gaps.sql",
       "heartbeat.sql",
+      "joined-tables.sql",
       "lost-worker.sql",
       "partitions.sql",
       "problems.sql",
+      "replica-identity.sql",
+      "requests.sql",
+      "signals.sql",
       "stale-slot.sql",
       "topic-names.sql",
     ]);

@@ -27,7 +27,7 @@ create or replace function debezium.is_late() returns boolean
   select coalesce(debezium.captured_until() < now() - interval '60 seconds', true)
 $$;
 
--- A check right after an update must not fail because Debezium has had no time to confirm a heartbeat.
+-- A check right after an update must not fail because Debezium has had no time to read a few rows, or to confirm a heartbeat.
 create or replace procedure debezium.await_new_reader()
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
@@ -35,7 +35,7 @@ declare
     select max(a.backend_start) from pg_stat_activity a join debezium.declaration d on a.usename = d.role
   );
 begin
-  while debezium.is_late() and clock_timestamp() < connected + interval '20 seconds' loop
+  while (debezium.is_late() or debezium.unnoticed_starts() > 0) and clock_timestamp() < connected + interval '20 seconds' loop
     perform pg_sleep(0.5);
   end loop;
 end $$;
@@ -70,6 +70,11 @@ begin
     return 'Debezium reads tables for a snapshot, and all other events wait. See its progress: ' || logs;
   elsif slot.active is not true then
     return 'Debezium is not connected to its slot. See why: ' || logs;
+  elsif exists (
+    select from pg_stat_activity
+     where pid = slot.active_pid and substring(query from ' LOGICAL ([0-9A-F]+/[0-9A-F]+)')::pg_lsn > pg_current_wal_lsn()
+  ) then
+    return 'Debezium''s position is from another database, and it skips all changes. See docs/change-data-capture.md, "Drop the position"';
   end if;
 
   select listed.name, a.pid, a.backend_type into awaited

@@ -1,5 +1,6 @@
 import { readerRoles } from "../../contract/names.ts";
 import { psql } from "../../contract/psql.ts";
+import type { DebeziumSettings } from "../../settings/index.ts";
 import { captureInit } from "./endpoint.ts";
 
 export const job = "nx-postgresql-cdc-init";
@@ -9,10 +10,17 @@ export const capture = {
   role: readerRoles.capture,
   publication: "nx_cdc",
   slot: "nx_debezium",
-  heartbeat: "select debezium.beat()",
   connected: "select debezium.free_slot()",
   signals: "debezium.signal",
+  /** Empty tables that each snapshot reads first and last: see gaps.sql and follow.sql. */
+  firstTable: "debezium.snapshot_start",
+  lastTable: "debezium.snapshot_end",
+  firstQuery: "select * from debezium.snapshot_start where (select debezium.note_start())",
 } as const;
+
+/** The worker that runs the connector fills in its image's version. In an image without that variable, it counts as 3.0. */
+export const heartbeat = ({ topicPrefix, badEvents }: DebeziumSettings): string =>
+  `select debezium.beat(), debezium.follow('\${env:DEBEZIUM_VERSION}', '${topicPrefix}', ${String(badEvents === "skip")})`;
 
 /** Of an empty database, as when the volumes of all servers are lost. */
 const unprepared = `select 'the database is not prepared for change data capture: it is new, or its volumes were lost. Prepare it: '

@@ -37,11 +37,9 @@ begin
     return next format('%s may not write its heartbeat or read its signals (schema debezium). Repair it: %s',
       declared.role, repair);
   end if;
-  select string_agg(c.oid::regclass::text, ', ' order by c.oid::regclass::text) into names
-    from pg_class c join pg_namespace n on n.oid = c.relnamespace
-   where c.relkind in ('r', 'p') and not c.relispartition and c.relpersistence = 'p'
-     and (n.nspname = any (declared.captured) or n.nspname || '.' || c.relname = any (declared.captured))
-     and not (has_schema_privilege(declared.role, n.oid, 'usage') and has_table_privilege(declared.role, c.oid, 'select'));
+  select debezium.listed(array_agg(t.id::text)) into names
+    from debezium.declared_table t join pg_class c on c.oid = t.id
+   where not (has_schema_privilege(declared.role, c.relnamespace, 'usage') and has_table_privilege(declared.role, c.oid, 'select'));
   if names is not null then
     return next format('%s may not read %s: snapshots leave out what it cannot read. Repair it: %s',
       declared.role, names, repair);
@@ -92,24 +90,19 @@ begin
       names);
   end if;
 
-  select string_agg(c.oid::regclass::text, ', ' order by c.oid::regclass::text) into names
-    from debezium.added_table added join pg_class c on c.oid = added.id;
-  if names is not null then
-    return next format('change data capture has got %s: rows from before are in no event. When the update has ended, send them:'
-      ' kubectl exec --namespace nx-persistent service/nx-postgresql-primary -- psql --username=postgres --dbname=%s'
-      ' --command ''call debezium.send_added_tables()''', names, current_database());
-  end if;
-
   return query select n.problem from debezium.problems_of_names() n;
-
-  return query
-    select format('at %s the replication slot was lost and was created again. All captured tables %s sent again, but what was deleted'
-      ' before is in no event: see docs/change-data-capture.md, "A lost slot". When that is done:'
-      ' kubectl exec --namespace nx-persistent service/nx-postgresql-primary -- psql --username=postgres --dbname=%s'
-      ' --command ''delete from debezium.lost_slot''', max(noticed)::timestamptz(0),
-      case when exists (select from debezium.snapshot_request) then 'are being' else 'were' end, current_database())
-      from debezium.lost_slot having count(*) > 0;
+  return query select debezium.problems_of_identities();
+  return query select debezium.problems_of_gaps();
+  return query select debezium.problems_of_requests();
 end $$;
+
+-- For the alert: how many reasons there are why consumers may lack rows or deletes.
+create or replace function debezium.open_gaps() returns bigint
+  language sql stable security definer set search_path = pg_catalog, pg_temp as $$
+  select count(*) from (select debezium.problems_of_gaps() union all select debezium.problems_of_requests()) problem
+$$;
+revoke all on function debezium.open_gaps from public;
+grant execute on function debezium.open_gaps to pg_monitor;
 
 -- Ends psql with an error if there is a problem.
 create or replace procedure debezium.fail_on_problems()

@@ -8,6 +8,7 @@ const kubectl = "kubectl --namespace nx-persistent";
 const pods = `${kubectl} get pods --output wide`;
 const query = (sql: string) =>
   `${kubectl} exec service/nx-postgresql-primary -- psql --username=postgres --command='${sql}'`;
+const captureProblems = `${query("select * from debezium.problems()")} --dbname=nx_seller_core`;
 
 /** Replicas that the settings ask for. */
 const replicasOf = ({ postgresql }: Settings): number =>
@@ -16,7 +17,7 @@ const replicasOf = ({ postgresql }: Settings): number =>
 /** Alerts of PostgreSQL, its pooler, and change data capture. */
 export function postgresqlAlerts(settings: Settings): readonly Alert[] {
   const { postgresql, monitoring } = settings;
-  const { up, answers, replicas, keptWal, captureAge, connections, wait } = postgresqlInUse(postgresql);
+  const { up, answers, replicas, keptWal, captureAge, captureGaps, connections, wait } = postgresqlInUse(postgresql);
   // Where the primary is down, it alone is the news.
   const whileUp = `and on (${layer}) ${answers} == 1`;
   const limit = bytes(postgresql.maxSlotWalKeepSize) ?? 0;
@@ -82,8 +83,17 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
       expr: `${captureAge} > 60 ${whileUp}`,
       for: "3m",
       severity: "critical",
-      command: `${query("select * from debezium.problems()")} --dbname=nx_seller_core`,
+      command: captureProblems,
       section: "Change data capture is silent",
+    },
+    {
+      name: "BanaCaptureIncomplete",
+      summary: "Consumers of change events may lack rows or deletes: the command prints the tables and the remedy",
+      expr: `${captureGaps} > 0`,
+      for: "5m",
+      severity: "warning",
+      command: captureProblems,
+      section: "Change events are incomplete",
     },
     ...(usesCloudNativePg(settings) && usesBarmanCloud(settings) ? archiveAlerts(settings) : []),
   ];

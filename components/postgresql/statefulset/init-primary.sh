@@ -44,9 +44,10 @@ else
 fi
 touch "$primary_files"
 log "applying roles, database, extensions and schemas"
-sql --file="$(dirname "$0")/bootstrap.sql" >&2 || {
+sql --set=has_lost_commits="$([ -e "$lost_commits" ] && echo true || echo false)" --file="$(dirname "$0")/bootstrap.sql" >&2 || {
   stop_private_server
   fail "the bootstrap SQL failed; see psql's message above"
 }
+rm -f "$lost_commits"
 stop_private_server
 log "the primary is prepared"

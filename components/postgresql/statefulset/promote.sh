@@ -5,6 +5,9 @@
 PRIMARY_HOST=$FORMER_PRIMARY_HOST PRIMARY_PORT=$FORMER_PRIMARY_PORT
 . "$(dirname "$0")/prepare-replica.sh"
 
+# Exists from a promotion without the former primary until bootstrap.sql has told change data capture.
+lost_commits=$PGDATA/lost_commits
+
 # Call this before creating anything on a volume without a database.
 refuse_empty_volume() {
   write_password_file
@@ -81,6 +84,7 @@ promote() {
     catch_up
     refuse_slots_without_copy
   else
+    touch "$lost_commits"
     start_private_server "$@" -c hot_standby=on -c primary_slot_name= -c primary_conninfo=
   fi
   log "promoting this server"

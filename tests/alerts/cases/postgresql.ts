@@ -87,6 +87,12 @@ const staging: readonly Case[] = [
     fires: false,
     series: { [up]: [1, 0], [captureAge]: [10, "gone"] },
   },
+  {
+    alert: "BanaCaptureIncomplete",
+    stack: "staging",
+    when: "a gap stays open",
+    series: { [up]: always(1), [captureAge]: always(10), 'bana_capture_open_gaps{namespace="nx-persistent"}': [0, 1] },
+  },
 ];
 
 const production: readonly Case[] = [
@@ -183,6 +189,16 @@ const production: readonly Case[] = [
     stack: "production",
     when: "the primary cannot tell",
     series: { ...primary, [of("bana_capture_age_seconds", first)]: [10, "gone"] },
+  },
+  {
+    alert: "BanaCaptureIncomplete",
+    stack: "production",
+    when: "a gap stays open",
+    series: {
+      ...primary,
+      [of("bana_capture_age_seconds", first)]: always(10),
+      [of("bana_capture_open_gaps", first)]: [0, 1],
+    },
   },
 ];
 

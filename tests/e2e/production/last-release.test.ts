@@ -1,9 +1,11 @@
-/** A layer of release 0.4.0 comes over by one plain `pulumi up`, while clients write to every store. */
+/** A layer of release 0.4.0 comes over by one plain `pulumi up`, from Debezium 3.0 to 3.7, while clients write to every store. */
 import { cloudNativePgPostgresql } from "../../../tools/local/images/cloudnative-pg.ts";
+import { debezium, newerDebezium } from "../../../tools/local/images/debezium.ts";
 import { tagImage } from "../../../tools/local/node/images.ts";
 import { pidOf } from "../../../tools/local/workers.ts";
 import { readSpec } from "../../../tools/local/node/spec.ts";
 import { ApplicationPod } from "../support/application-pod.ts";
+import { workerGet } from "../support/cdc.ts";
 import { eventually } from "../support/eventually.ts";
 import { launch } from "../support/launcher.ts";
 import { allReady } from "../support/nodes/placement.ts";
@@ -30,7 +32,9 @@ beforeAll(async () => {
   await configureWriters();
   await configure("postgresql.maxConnections", "150");
   await configure("clients.reports.postgresql.read[0]", "public");
+  await configure("images.debezium", debezium.reference);
   await deployRelease("761942e8");
+  await configure("images.debezium", newerDebezium.reference);
   await client.start();
   await writers.start();
   await allReady();
@@ -40,6 +44,7 @@ afterAll(() => Promise.all([writers.remove(), client.remove()]));
 test("one update brings it over, and a second preview shows no change", async () => {
   expect(await pulumi("up", "--yes", "--suppress-outputs")).toContain(`${setting} ${newest}`);
   expect(await images()).toEqual([former, former, former]);
+  expect(await workerGet("/connector-plugins")).toContain('"version":"3.7.');
   expect(await planned()).toEqual([]);
   await eventually(() => launch(["status"]), { timeout: 240 });
 });

@@ -4,7 +4,7 @@ ConfigMap nx-search/nx-debezium:
       # A worker of Kafka Connect. It reads secrets from files when it needs them; no configuration contains them.
       config.providers=env,secret
       config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
-      config.providers.env.param.allowlist.pattern=POD_IP
+      config.providers.env.param.allowlist.pattern=POD_IP|DEBEZIUM_VERSION
       config.providers.secret.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
       config.providers.secret.param.allowed.paths=/credentials
 
@@ -83,7 +83,7 @@ ConfigMap nx-search/nx-debezium:
       # A worker of Kafka Connect. It reads secrets from files when it needs them; no configuration contains them.
       config.providers=env,secret
       config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
-      config.providers.env.param.allowlist.pattern=POD_IP
+      config.providers.env.param.allowlist.pattern=POD_IP|DEBEZIUM_VERSION
       config.providers.secret.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
       config.providers.secret.param.allowed.paths=/credentials
 
@@ -176,13 +176,15 @@ ConfigMap nx-search/nx-debezium:
         "publication.autocreate.mode": "disabled",
         "slot.name": "nx_debezium",
         "topic.prefix": "nx_seller_core",
-        "table.include.list": "public\\..*,pricing\\..*,allocation\\..*,inventory\\..*,finance\\..*,payment\\..*,sale\\..*",
+        "table.include.list": "debezium\\.snapshot_start,public\\..*,pricing\\..*,allocation\\..*,inventory\\..*,finance\\..*,payment\\..*,sale\\..*,debezium\\.snapshot_end",
         "driver.hideUnprivilegedObjects": "true",
         "snapshot.mode": "initial",
         "internal.log.position.check.enable": "false",
+        "snapshot.select.statement.overrides": "debezium.snapshot_start",
+        "snapshot.select.statement.overrides.debezium.snapshot_start": "select * from debezium.snapshot_start where (select debezium.note_start())",
         "snapshot.isolation.mode": "read_committed",
         "heartbeat.interval.ms": "5000",
-        "heartbeat.action.query": "select debezium.beat()",
+        "heartbeat.action.query": "select debezium.beat(), debezium.follow('${env:DEBEZIUM_VERSION}', 'nx_seller_core', false)",
         "signal.data.collection": "debezium.signal",
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
@@ -212,13 +214,15 @@ ConfigMap nx-search/nx-debezium:
         "publication.autocreate.mode": "disabled",
         "slot.name": "nx_debezium",
         "topic.prefix": "nx_seller_core",
-        "table.include.list": "public\\..*,pricing\\..*,allocation\\..*,inventory\\..*,finance\\..*,payment\\..*,sale\\..*",
+        "table.include.list": "debezium\\.snapshot_start,public\\..*,pricing\\..*,allocation\\..*,inventory\\..*,finance\\..*,payment\\..*,sale\\..*,debezium\\.snapshot_end",
         "driver.hideUnprivilegedObjects": "true",
         "snapshot.mode": "initial",
         "internal.log.position.check.enable": "false",
+        "snapshot.select.statement.overrides": "debezium.snapshot_start",
+        "snapshot.select.statement.overrides.debezium.snapshot_start": "select * from debezium.snapshot_start where (select debezium.note_start())",
         "snapshot.isolation.mode": "read_committed",
         "heartbeat.interval.ms": "5000",
-        "heartbeat.action.query": "select debezium.beat()",
+        "heartbeat.action.query": "select debezium.beat(), debezium.follow('${env:DEBEZIUM_VERSION}', 'nx_seller_core', false)",
         "signal.data.collection": "debezium.signal",
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
@@ -233,14 +237,14 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: 29b1feb1d05a0864944ab1c758fe280fe99bc6cc22c6402941427addf3df849b
-    other: 3e566a6334f416e791e993628ca8323aaa0809e42d26d9fb48fcd6bcd843caff
+    production: 26ecaa069ad116d1533356af44caed75a0c204b8398a6e3d4f4861ec0a773793
+    other: 9fff712c186af194c6df58a64d0f54669000a6b1b39542c36d6ecd6fdd30b4c4
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m
   spec.template.spec.containers[debezium].image:
-    production: debezium/connect:3.0.0.Final
-    other: local.bana/maven-debezium-connect:3.0.8
+    production: quay.io/debezium/connect:3.7.1.Final
+    other: local.bana/maven-debezium-connect:3.7.1
   spec.template.spec.containers[debezium].resources.limits.cpu:
     production: "1"
     other: "2"
@@ -262,11 +266,11 @@ Job nx-persistent/nx-postgresql-cdc-init:
       node.kubernetes.io/pool: default
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    production: 19e9fdc5267299e73f63282191a484f131e9f3a498a30982f6bad52b51d97950
-    other: 8af36812a00f0aaec33d0014d31b6c832a59d51991046a20b279d4487cbde0bf
+    production: f977b6f6353023c6f3a938bfba45d765cff7602ae140bd0f3a09036ea15e2535
+    other: 6cd219134a580f941bac7adf1b935cf9b748be06f825557131f756012a19bcbc
   spec.template.spec.containers[register].image:
-    production: debezium/connect:3.0.0.Final
-    other: local.bana/maven-debezium-connect:3.0.8
+    production: quay.io/debezium/connect:3.7.1.Final
+    other: local.bana/maven-debezium-connect:3.7.1
   spec.template.spec.nodeSelector:
     production:
       node.kubernetes.io/pool: default

@@ -17,13 +17,15 @@ ConfigMap nx-search/nx-debezium:
         "publication.autocreate.mode": "disabled",
         "slot.name": "nx_debezium",
         "topic.prefix": "nx_seller_core",
-        "table.include.list": "public\\..*,pricing\\..*,allocation\\..*,inventory\\..*,finance\\..*,payment\\..*,sale\\..*",
+        "table.include.list": "debezium\\.snapshot_start,public\\..*,pricing\\..*,allocation\\..*,inventory\\..*,finance\\..*,payment\\..*,sale\\..*,debezium\\.snapshot_end",
         "driver.hideUnprivilegedObjects": "true",
         "snapshot.mode": "initial",
         "internal.log.position.check.enable": "false",
+        "snapshot.select.statement.overrides": "debezium.snapshot_start",
+        "snapshot.select.statement.overrides.debezium.snapshot_start": "select * from debezium.snapshot_start where (select debezium.note_start())",
         "snapshot.isolation.mode": "read_committed",
         "heartbeat.interval.ms": "5000",
-        "heartbeat.action.query": "select debezium.beat()",
+        "heartbeat.action.query": "select debezium.beat(), debezium.follow('${env:DEBEZIUM_VERSION}', 'nx_seller_core', false)",
         "signal.data.collection": "debezium.signal",
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
@@ -53,13 +55,15 @@ ConfigMap nx-search/nx-debezium:
         "publication.autocreate.mode": "disabled",
         "slot.name": "nx_debezium",
         "topic.prefix": "nx_seller_core",
-        "table.include.list": "public\\..*,pricing\\..*,allocation\\..*,inventory\\..*,finance\\..*,payment\\..*,sale\\..*",
+        "table.include.list": "debezium\\.snapshot_start,public\\..*,pricing\\..*,allocation\\..*,inventory\\..*,finance\\..*,payment\\..*,sale\\..*,debezium\\.snapshot_end",
         "driver.hideUnprivilegedObjects": "true",
         "snapshot.mode": "initial",
         "internal.log.position.check.enable": "false",
+        "snapshot.select.statement.overrides": "debezium.snapshot_start",
+        "snapshot.select.statement.overrides.debezium.snapshot_start": "select * from debezium.snapshot_start where (select debezium.note_start())",
         "snapshot.isolation.mode": "read_committed",
         "heartbeat.interval.ms": "5000",
-        "heartbeat.action.query": "select debezium.beat()",
+        "heartbeat.action.query": "select debezium.beat(), debezium.follow('${env:DEBEZIUM_VERSION}', 'nx_seller_core', false)",
         "signal.data.collection": "debezium.signal",
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
@@ -100,8 +104,8 @@ Job nx-persistent/nx-postgresql-cdc-init:
       node.kubernetes.io/pool: default
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    staging: 19e9fdc5267299e73f63282191a484f131e9f3a498a30982f6bad52b51d97950
-    other: 8af36812a00f0aaec33d0014d31b6c832a59d51991046a20b279d4487cbde0bf
+    staging: f977b6f6353023c6f3a938bfba45d765cff7602ae140bd0f3a09036ea15e2535
+    other: 6cd219134a580f941bac7adf1b935cf9b748be06f825557131f756012a19bcbc
   spec.template.spec.containers[register].image:
     staging: debezium/connect:3.0.0.Final
     other: local.bana/maven-debezium-connect:3.0

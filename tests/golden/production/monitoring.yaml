@@ -256,6 +256,15 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             for: 3m
             labels:
               severity: critical
+          - alert: BanaCaptureIncomplete
+            annotations:
+              description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- psql --username=postgres --command='select * from debezium.problems()' --dbname=nx_seller_core"
+              runbook_url: docs/on-call.md#change-events-are-incomplete
+              summary: "Consumers of change events may lack rows or deletes: the command prints the tables and the remedy"
+            expr: max by (cluster, prometheus) (cnpg_bana_capture_open_gaps{namespace="nx-persistent"} and on (cluster, prometheus, instance) cnpg_pg_replication_in_recovery{namespace="nx-persistent"} == 0) > 0
+            for: 5m
+            labels:
+              severity: warning
           - alert: BanaPostgresqlArchiveFails
             annotations:
               description: "First: kubectl --namespace nx-persistent logs --selector cnpg.io/instanceRole=primary --container plugin-barman-cloud --tail 20"

@@ -4,7 +4,7 @@ ConfigMap nx-search/nx-debezium:
       # A worker of Kafka Connect. It reads secrets from files when it needs them; no configuration contains them.
       config.providers=env,secret
       config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
-      config.providers.env.param.allowlist.pattern=POD_IP
+      config.providers.env.param.allowlist.pattern=POD_IP|DEBEZIUM_VERSION
       config.providers.secret.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
       config.providers.secret.param.allowed.paths=/credentials
 
@@ -83,7 +83,7 @@ ConfigMap nx-search/nx-debezium:
       # A worker of Kafka Connect. It reads secrets from files when it needs them; no configuration contains them.
       config.providers=env,secret
       config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
-      config.providers.env.param.allowlist.pattern=POD_IP
+      config.providers.env.param.allowlist.pattern=POD_IP|DEBEZIUM_VERSION
       config.providers.secret.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
       config.providers.secret.param.allowed.paths=/credentials
 
@@ -163,12 +163,19 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: 3e566a6334f416e791e993628ca8323aaa0809e42d26d9fb48fcd6bcd843caff
-    other: 29b1feb1d05a0864944ab1c758fe280fe99bc6cc22c6402941427addf3df849b
+    staging: 9fff712c186af194c6df58a64d0f54669000a6b1b39542c36d6ecd6fdd30b4c4
+    other: 26ecaa069ad116d1533356af44caed75a0c204b8398a6e3d4f4861ec0a773793
+  spec.template.spec.containers[debezium].image:
+    staging: debezium/connect:3.0.0.Final
+    other: quay.io/debezium/connect:3.7.1.Final
 Job nx-persistent/nx-postgresql-cdc-init:
   spec.template.metadata.annotations.checksum/primary-server:
     staging: nx-postgresql-primary
     other: nx-postgresql
+Job nx-search/nx-debezium-init:
+  spec.template.spec.containers[register].image:
+    staging: debezium/connect:3.0.0.Final
+    other: quay.io/debezium/connect:3.7.1.Final
 PodDisruptionBudget nx-search/nx-debezium (not in staging):
   apiVersion: policy/v1
   kind: PodDisruptionBudget

@@ -182,7 +182,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.alive.sh:
     staging: components/postgresql/statefulset/alive.sh 8877485370d8
   data.bootstrap.sql:
-    staging: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
+    staging: components/postgresql/statefulset/bootstrap.sql c698566b6808
   data.check.sh:
     staging: components/postgresql/statefulset/check.sh 509677d0c31b
     other: components/postgresql/cloudnative-pg/check.sh a82a0a4f53bc
@@ -190,7 +190,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     staging: components/postgresql/statefulset/common.sh c715b7c83537
     other: components/postgresql/cloudnative-pg/common.sh faf72a43b6e4
   data.init-primary.sh:
-    staging: components/postgresql/statefulset/init-primary.sh 6c2dd60624f4
+    staging: components/postgresql/statefulset/init-primary.sh 3b87a5aaeeb4
   data.init-replica.sh:
     staging: components/postgresql/statefulset/init-replica.sh fbf8f7026ba2
   data.ownership.sql:
@@ -200,7 +200,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.prepare-replica.sh:
     staging: components/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
   data.promote.sh:
-    staging: components/postgresql/statefulset/promote.sh 2176d7f5c9b5
+    staging: components/postgresql/statefulset/promote.sh 59994a722d5a
   data.standby.sh:
     staging: components/postgresql/statefulset/standby.sh 2ccf6aa2d67b
   data.start-primary.sh:
@@ -1055,7 +1055,7 @@ Secret nx-persistent/nx-postgresql-metrics (not in staging):
     namespace: nx-persistent
   stringData:
     secret:
-      metrics.yaml: components/postgresql/metrics.yaml 5e20d9818d15
+      metrics.yaml: components/postgresql/metrics.yaml 86615f5bf650
   type: Opaque
 Secret nx-persistent/nx-postgresql-replication-secret (in staging only): null
 Secret nx-persistent/nx-postgresql-superuser-secret:

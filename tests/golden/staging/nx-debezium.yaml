@@ -1,13 +1,19 @@
 ConfigMap nx-persistent/nx-postgresql-cdc-init:
   apiVersion: v1
   data:
-    cdc.sql: components/debezium/capture/cdc.sql 1e1d3e5cff2e
-    declaration.sql: components/debezium/capture/declaration.sql d69d8ce5a4f3
-    freshness.sql: components/debezium/capture/freshness.sql 1390af5d4c3b
-    heartbeat.sql: components/debezium/capture/heartbeat.sql ddba1150e20e
+    cdc.sql: components/debezium/capture/cdc.sql 3f334c0617d4
+    declaration.sql: components/debezium/capture/declaration.sql 2df18668b0b0
+    follow.sql: components/debezium/capture/follow.sql 000b5821226d
+    freshness.sql: components/debezium/capture/freshness.sql 88c5534ebddf
+    gaps.sql: components/debezium/capture/gaps.sql bc0752758e7c
+    heartbeat.sql: components/debezium/capture/heartbeat.sql 6877f151d3cb
+    joined-tables.sql: components/debezium/capture/joined-tables.sql 10e273dae97c
     lost-worker.sql: components/debezium/capture/lost-worker.sql 4a7d99aa41ee
     partitions.sql: components/debezium/capture/partitions.sql 3e689991420b
-    problems.sql: components/debezium/capture/problems.sql 0dd5ca95bd4a
+    problems.sql: components/debezium/capture/problems.sql b96f4616dc07
+    replica-identity.sql: components/debezium/capture/replica-identity.sql b087b1c44c46
+    requests.sql: components/debezium/capture/requests.sql 41b635b26a89
+    signals.sql: components/debezium/capture/signals.sql c17ed9500ec8
     sql-job.sh: components/store/sql-job.sh e57df7f29995
     stale-slot.sql: components/debezium/capture/stale-slot.sql 188d0c8e31c5
     topic-names.sql: components/debezium/capture/topic-names.sql e5b2b9f1acf0
@@ -27,7 +33,7 @@ ConfigMap nx-search/nx-debezium:
       # A worker of Kafka Connect. It reads secrets from files when it needs them; no configuration contains them.
       config.providers=env,secret
       config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
-      config.providers.env.param.allowlist.pattern=POD_IP
+      config.providers.env.param.allowlist.pattern=POD_IP|DEBEZIUM_VERSION
       config.providers.secret.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
       config.providers.secret.param.allowed.paths=/credentials
 
@@ -119,13 +125,15 @@ ConfigMap nx-search/nx-debezium:
         "publication.autocreate.mode": "disabled",
         "slot.name": "nx_debezium",
         "topic.prefix": "nx_seller_core",
-        "table.include.list": "public\\..*,pricing\\..*,allocation\\..*,inventory\\..*,finance\\..*,payment\\..*,sale\\..*",
+        "table.include.list": "debezium\\.snapshot_start,public\\..*,pricing\\..*,allocation\\..*,inventory\\..*,finance\\..*,payment\\..*,sale\\..*,debezium\\.snapshot_end",
         "driver.hideUnprivilegedObjects": "true",
         "snapshot.mode": "initial",
         "internal.log.position.check.enable": "false",
+        "snapshot.select.statement.overrides": "debezium.snapshot_start",
+        "snapshot.select.statement.overrides.debezium.snapshot_start": "select * from debezium.snapshot_start where (select debezium.note_start())",
         "snapshot.isolation.mode": "read_committed",
         "heartbeat.interval.ms": "5000",
-        "heartbeat.action.query": "select debezium.beat()",
+        "heartbeat.action.query": "select debezium.beat(), debezium.follow('${env:DEBEZIUM_VERSION}', 'nx_seller_core', false)",
         "signal.data.collection": "debezium.signal",
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
@@ -138,9 +146,9 @@ ConfigMap nx-search/nx-debezium:
         "topic.creation.default.partitions": "3",
         "topic.creation.default.compression.type": "producer"
       }
-    health.sh: components/debezium/health.sh 9799889a0eaf
-    log4j.properties: components/debezium/log4j.properties dd072d478879
-    probe.sh: components/debezium/probe.sh 32ba2c02086a
+    health.sh: components/debezium/health.sh 98f0e15e8f20
+    log4j.properties: components/debezium/log4j.properties 94b17546fffc
+    probe.sh: components/debezium/probe.sh a2ab333bd35a
     ready.sh: components/debezium/ready.sh 32c4f20cce50
     register.sh: components/debezium/register.sh ea3d3ce1bd0e
     restart-failed.sh: components/debezium/restart-failed.sh 53677cce9ab9
@@ -182,7 +190,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 3e566a6334f416e791e993628ca8323aaa0809e42d26d9fb48fcd6bcd843caff
+          checksum/files: 9fff712c186af194c6df58a64d0f54669000a6b1b39542c36d6ecd6fdd30b4c4
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -344,7 +352,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: b1f4afeac070987d2155902d894c57690a7b31873da4248f7cbe66a4d5fbd6eb
+          checksum/files: e57b1704f1d8cb3b29badea9cc4d5c6167ca5d23ce1b73e121c93fb26dd1ae34
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -443,7 +451,7 @@ Job nx-search/nx-debezium-init:
     template:
       metadata:
         annotations:
-          checksum/connector: 19e9fdc5267299e73f63282191a484f131e9f3a498a30982f6bad52b51d97950
+          checksum/connector: f977b6f6353023c6f3a938bfba45d765cff7602ae140bd0f3a09036ea15e2535
           checksum/script: 1d70661cd1381bdf525b1d9330e7e93a06f8d8b76bd660c8310a2fc466b6822c
         labels:
           app.kubernetes.io/managed-by: pulumi

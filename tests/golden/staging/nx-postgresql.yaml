@@ -83,16 +83,16 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     adopt-passwords.sh: components/postgresql/statefulset/adopt-passwords.sh 5b2420bfd711
     alive-replica.sh: components/postgresql/statefulset/alive-replica.sh 1529f9181d92
     alive.sh: components/postgresql/statefulset/alive.sh 8877485370d8
-    bootstrap.sql: components/postgresql/statefulset/bootstrap.sql 4cdfd8f48b9e
+    bootstrap.sql: components/postgresql/statefulset/bootstrap.sql c698566b6808
     check.sh: components/postgresql/statefulset/check.sh 509677d0c31b
     common.sh: components/postgresql/statefulset/common.sh c715b7c83537
-    init-primary.sh: components/postgresql/statefulset/init-primary.sh 6c2dd60624f4
+    init-primary.sh: components/postgresql/statefulset/init-primary.sh 3b87a5aaeeb4
     init-replica.sh: components/postgresql/statefulset/init-replica.sh fbf8f7026ba2
     ownership.sql: components/postgresql/ownership.sql 8e4306bdda7d
     pg_hba.conf: components/postgresql/statefulset/pg_hba.conf b62233d4fa9e
     prepare-replica.sh: components/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
     primary-problems.sql: components/postgresql/primary-problems.sql 6d565f330163
-    promote.sh: components/postgresql/statefulset/promote.sh 2176d7f5c9b5
+    promote.sh: components/postgresql/statefulset/promote.sh 59994a722d5a
     standby.sh: components/postgresql/statefulset/standby.sh 2ccf6aa2d67b
     start-primary.sh: components/postgresql/statefulset/start-primary.sh 3114799fa148
     start-replica.sh: components/postgresql/statefulset/start-replica.sh c0c83b8e8680
@@ -571,7 +571,7 @@ StatefulSet nx-persistent/nx-postgresql-primary:
     template:
       metadata:
         annotations:
-          checksum/files: 5a5a0fd85b52641428585defacd019e806f31739bb15a95751a8f7db3fd096be
+          checksum/files: 145eb526984d10f9fb2eb3db1ec5af71213e31e621b12bfb350b0cf0d2d6452e
           checksum/nx-seller-operator: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
           checksum/postgres: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
           checksum/repl-user: 59982f57b0ac60b36b9231a5a714b71bf8c557660a70ade153e5d18b006e3ccf

@@ -5,7 +5,19 @@ import { once } from "node:events";
 import { appendFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { createInterface } from "node:readline";
-import { folder, logged, offset, offsets, read, run, running, scripts, status, worker } from "./debezium-pod.ts";
+import {
+  elapse,
+  folder,
+  logged,
+  offset,
+  offsets,
+  read,
+  run,
+  running,
+  scripts,
+  status,
+  worker,
+} from "./debezium-pod.ts";
 
 describe("a worker's process", () => {
   let process: ChildProcess;
@@ -38,6 +50,26 @@ describe("a worker's process", () => {
     expect(await killed()).toBe("SIGKILL");
     expect(logged()).toBe("a task did not stop in time: the worker restarts\n");
     expect(read("problems.log")).toBe("");
+  });
+
+  test("ends when a blocking snapshot has not begun after a minute, but not when it is slow", async () => {
+    const log = (text: string) =>
+      appendFileSync(path.join(folder, "snapshot.log"), `2026-01-01 00:00:00,000 ${text}\n`);
+    const probeTwice = async (seconds: number) => {
+      await run("probe.sh");
+      elapse(seconds);
+      await run("probe.sh");
+    };
+    log("Requested 'BLOCKING' snapshot of data collections");
+    log("Snapshot step 1 - Preparing");
+    await probeTwice(600);
+    log("Requested 'BLOCKING' snapshot of data collections");
+    await probeTwice(59);
+    expect(runs()).toBe(true);
+    await probeTwice(1);
+    expect(await killed()).toBe("SIGKILL");
+    expect(logged()).toBe("a blocking snapshot did not begin: the worker restarts\n");
+    expect(read("snapshot.log")).toBe("");
   });
 
   /** The kernel's list of connections, with one to the port after so many retransmissions. */

@@ -108,23 +108,9 @@ test("a schema that has left the publication is not fresh, and its repair leaves
   search.database.prepareCapture();
   expect(problems()).toContain("sale.items: rows from before are in no event");
   await soon(async () => expect(await search.documents("items")).toEqual({ 1: { name: "missed" } }));
-  primary.sql("call debezium.send_added_tables()");
+  expect(problems()).toMatch(/Deletes in the tables \(sale.items\) may be in no event/);
+  primary.sql("delete from debezium.added_table; delete from debezium.lost_slot");
   await soon(() => expect(check()).toEqual({ code: 0, output: "" }));
-});
-
-test("many added tables without a key share one signal, also in the signal table of 0.4.0", () => {
-  const names = Array.from({ length: 40 }, (_, index) => `${"n".repeat(60)}${10 + index}`);
-  primary.sql(`delete from debezium.signal; alter table debezium.signal alter data type varchar(2048);
-               insert into debezium.signal values ('earlier', 'log', '{}')`);
-  search.database.prepareCapture();
-  const add = (name: string) =>
-    `create table sale.${name} (id int); insert into debezium.added_table values ('sale.${name}'::regclass)`;
-  primary.sql(names.map(add).join("; "));
-  primary.sql("call debezium.send_added_tables()");
-  expect(JSON.parse(primary.sql("select json_agg(data::json order by type) from debezium.signal"))).toEqual([
-    { type: "blocking", "data-collections": names.map((name) => `sale\\.${name}`) },
-    {},
-  ]);
 });
 
 test("the application can run the page's backfill as printed", async () => {

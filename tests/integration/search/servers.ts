@@ -1,4 +1,5 @@
 /** PostgreSQL as the layer prepares it for search, and Typesense, on this machine. */
+import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import pg from "pg";
@@ -58,15 +59,17 @@ export class SearchDatabase {
     this.prepareCapture();
   }
 
-  /** Runs the init Job of change data capture. */
-  prepareCapture(): void {
-    const captured = ["CAPTURED_SCHEMAS=public sale", "CAPTURED=public sale", "PUBLICATION=nx_cdc", "SLOT=nx_debezium"];
-    this.#job("debezium/capture", "cdc.sql", ...captured, `APP_USER=${application}`);
+  /** Runs the init Job of change data capture, of this checkout or of a released commit. */
+  prepareCapture(schemas = "public sale", commit?: string): void {
+    const captured = [`CAPTURED_SCHEMAS=${schemas}`, `CAPTURED=${schemas}`, "PUBLICATION=nx_cdc", "SLOT=nx_debezium"];
+    const folder = copyOf("debezium/capture", commit);
+    succeeded(this.pair.primary.job(path.join(folder, "cdc.sql"), ...captured, `APP_USER=${application}`));
   }
 
   /** Runs the init Job of search. */
   prepare(...declarations: readonly Declaration[]): void {
-    this.#job("search/database", "search.sql", `READABLE=${JSON.stringify(readable(declarations))}`, "CONNECTIONS=7");
+    const file = path.join(copyOf("search/database"), "search.sql");
+    succeeded(this.pair.primary.job(file, `READABLE=${JSON.stringify(readable(declarations))}`, "CONNECTIONS=7"));
   }
 
   /** A session of the application, or of another role. */
@@ -82,12 +85,15 @@ export class SearchDatabase {
     await this.pair.primary.stop();
     await this.pair.remove();
   }
+}
 
-  #job(folder: string, file: string, ...environment: readonly string[]): void {
-    const copy = path.join(scripts, path.basename(folder));
-    cpSync(path.resolve(import.meta.dirname, "../../../components", folder), copy, { recursive: true });
-    succeeded(this.pair.primary.job(path.join(copy, file), ...environment));
-  }
+/** Copies a folder of components/ to where the server's user can read it. */
+function copyOf(folder: string, commit?: string): string {
+  const source = path.resolve(import.meta.dirname, "../../../components", folder);
+  const copy = path.join(scripts, path.basename(folder));
+  cpSync(source, copy, { recursive: true });
+  if (commit) execFileSync("tar", ["-xC", copy], { input: execFileSync("git", ["archive", commit], { cwd: source }) });
+  return copy;
 }
 
 function succeeded({ code, output }: CommandResult): void {

@@ -178,9 +178,10 @@ describe("the major version of PostgreSQL", () => {
       spec: { imageName, instances: 1, storage: { size: "1Gi" }, resources: {}, affinity: {} },
       status: { pgDataImageInfo: { majorVersion } },
     });
-  const onServers = (image: string) => ({ images: { postgresql: image } });
+  const debezium = "quay.io/debezium/connect:3.7.1.Final";
+  const onServers = (image: string) => ({ images: { postgresql: image, debezium } });
   const onOperator = (image: string) => ({
-    images: { cloudNativePgPostgresql: image, postgresql: "postgres:18-alpine" },
+    images: { cloudNativePgPostgresql: image, postgresql: "postgres:18-alpine", debezium },
     postgresql: { implementation: "cloudnative-pg", backup: { enabled: false } },
     operators: { cloudNativePg: { mode: "existing" }, barmanCloud: { mode: "existing" } },
   });
@@ -213,6 +214,18 @@ describe("the major version of PostgreSQL", () => {
       matching(/^warning: .* made for PostgreSQL 17/),
     );
   });
+
+  test.each([undefined, "mirror:5000/debezium/connect:3.0.8.Final", "connect:3.0"])(
+    "18 is refused with Debezium %s",
+    async (old) => {
+      const settings = { images: { postgresql: "postgres:18", ...(old && { debezium: old }) } };
+      expect(await ofVersion(settings, [server("postgres:18")], server("postgres:18"))).toEqual(
+        matching(
+          /^refused: images.debezium: .* cannot start on PostgreSQL 18.* set --path .*images.debezium .*:3.7.1.Final/,
+        ),
+      );
+    },
+  );
 });
 
 describe("what the settings give to all pods", () => {

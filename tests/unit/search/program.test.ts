@@ -126,7 +126,7 @@ describe("stack production with a collection", () => {
     expect([...new Set(spec.authorization.acls.flatMap(({ operations }) => operations))]).toEqual(["Describe", "Read"]);
     expect((await plan()).waits.get("kubernetes:batch/v1:Job nx-postgresql-search-init")).toContain("nx-debezium-init");
     expect((await inputsOf<Files>("ConfigMap", "nx-debezium")).data["connector.json"]).toContain(
-      '"poll.interval.ms": "50"',
+      '"producer.override.linger.ms": "50"',
     );
   });
 

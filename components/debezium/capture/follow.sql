@@ -1,0 +1,156 @@
+-- Sends the requested tables, and follows each to its end. Debezium only logs a snapshot that fails, so the database itself sees what is read:
+--   * An incremental snapshot has read a table when a query for its next chunk has found no row.
+--   * A blocking snapshot is complete when it sends a heartbeat while its transaction still locks its tables and debezium.snapshot_end.
+-- Kafka has those rows when the same session of Debezium has confirmed a later heartbeat.
+
+-- The last table of the connector's list, and so of each snapshot.
+create table if not exists debezium.snapshot_end (id integer primary key);
+create sequence if not exists debezium.tickets;
+
+-- Debezium's query for a chunk calls this first, and again if it finds a row. The note commits with the chunk's closing watermark.
+create or replace function debezium.note_chunk(ticket bigint, has_rows boolean) returns boolean
+  language sql security definer set search_path = pg_catalog, pg_temp as $$
+  with noted as (
+    update debezium.request r set ended_at = case when not has_rows then clock_timestamp() end where r.ticket = note_chunk.ticket
+    returning id
+  )
+  select exists (select from noted)
+$$;
+
+-- PostgreSQL evaluates this costly condition after Debezium's own, so only for rows of the chunk.
+create or replace function debezium.in_chunk() returns boolean
+  language plpgsql cost 1000 set search_path = pg_catalog, pg_temp as 'begin return true; end';
+
+-- The condition of an incremental snapshot. Each subquery runs once, when it is first needed.
+create or replace function debezium.condition(ticket bigint, filter text) returns text
+  language sql immutable set search_path = pg_catalog, pg_temp as $$
+  select format('(select debezium.note_chunk(%1$s, false)) and (%2$s)'
+                ' and case when debezium.in_chunk() and (%2$s) then (select debezium.note_chunk(%1$s, true)) end',
+                ticket, coalesce(filter, 'true'))
+$$;
+
+-- Each request with its way. Debezium reads chunks only of a table whose name it can parse, and whose key it compares as PostgreSQL does.
+create or replace view debezium.planned_request as
+  select r.*, t.name, regexp_replace(t.name, '[[:punct:]]', '\\\&', 'g') as pattern,
+         r.is_blocking or r.failures >= 3 or t.name !~ '^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$' or not coalesce((
+           select r.surrogate_key is not null
+                  or bool_and(a.atttypid = any ('{int2,int4,int8,numeric,text,varchar,bpchar,uuid,bool,date,timestamp,timestamptz}'::regtype[]))
+             from pg_index i join pg_attribute a on a.attrelid = i.indrelid and a.attnum = any (i.indkey)
+            where i.indrelid = r.table_id and i.indisprimary having count(*) > 0
+         ), false) as blocks
+    from debezium.request r join debezium.declared_table t on t.id = r.table_id;
+
+-- Sends one signal: Debezium before 3.6 deadlocks when a blocking snapshot is queued behind another.
+create or replace function debezium.signal_next() returns void
+  language plpgsql set search_path = pg_catalog, pg_temp set debezium.is_own_signal = 'on' as $$
+declare
+  first debezium.planned_request;
+  chosen bigint;
+begin
+  select * into first from debezium.planned_request where not is_held and due_at <= now() order by failures, blocks, id limit 1;
+  if not found then
+    return;
+  end if;
+  -- A table that has failed goes alone. Each offset of an incremental snapshot lists the tables that are left.
+  for chosen in
+    select min(id) from debezium.planned_request
+     where id = first.id or not is_held and (failures, first.failures, blocks) = (0, 0, first.blocks)
+       and surrogate_key is not distinct from first.surrogate_key
+     group by table_id order by 1 limit case when not first.blocks then 100 end
+  loop
+    update debezium.request set ticket = nextval('debezium.tickets') where id = chosen;
+  end loop;
+  -- One reading serves all who have asked for it so far.
+  delete from debezium.request other using debezium.request sent
+   where sent.ticket is not null and sent.filter is null and other.table_id = sent.table_id and other.ticket is null
+     and (first.blocks or not other.is_blocking);
+
+  insert into debezium.signal (id, type, data)
+  select gen_random_uuid(), 'execute-snapshot', json_strip_nulls(
+           case when first.blocks then json_build_object(
+             'type', 'blocking',
+             'data-collections', array_agg(pattern order by ticket) || text 'debezium\.snapshot_end',
+             'additional-conditions', json_agg(json_build_object(
+               'data-collection', table_id::text,
+               'filter', case when is_blocking then filter else format('select * from %s where %s', table_id, filter) end
+             )) filter (where filter is not null)
+           ) else json_build_object(
+             'type', 'incremental',
+             'data-collections', array_agg(pattern order by ticket),
+             'surrogate-key', first.surrogate_key,
+             'additional-conditions', json_agg(json_build_object(
+               'data-collection', '(?-i)' || pattern, 'filter', debezium.condition(ticket, filter)
+             ))
+           ) end)
+    from debezium.planned_request where ticket is not null;
+  update debezium.reader set active_at = now(), is_blocking = first.blocks;
+end $$;
+
+-- Debezium has given up the tables that still have a ticket. A failure takes the tables after it along, so only the first is to blame.
+create or replace function debezium.note_failure() returns void
+  language sql set search_path = pg_catalog, pg_temp as $$
+  update debezium.request set failures = failures + 1, due_at = now() + least(failures * failures, 60) * interval '1 minute'
+   where ticket = (select min(ticket) from debezium.request);
+  update debezium.request set ticket = null, ended_at = null where ticket is not null;
+  update debezium.reader set active_at = now();
+  -- The task restarts. Otherwise it would keep a failed incremental snapshot for ever, and 3.0 would not know a table that was moved.
+  select pg_terminate_backend(s.active_pid) from pg_replication_slots s join debezium.declaration d on s.slot_name = d.slot
+   where not (select is_blocking from debezium.reader);
+$$;
+
+-- Debezium calls this with each heartbeat, in the transaction of beat().
+create or replace function debezium.follow(version text, prefix text, skips_bad_events boolean) returns void
+  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
+declare
+  own_session constant text := (
+    select pid || ' ' || extract(epoch from backend_start) from pg_stat_activity where pid = pg_backend_pid()
+  );
+  skipping constant text := 'debezium.badEvents was skip, which drops events';
+  confirmed constant timestamptz := debezium.captured_until();
+  former debezium.reader;
+begin
+  select * into strict former from debezium.reader;
+  if former.session is distinct from own_session then
+    perform debezium.note_session(former, prefix);
+    update debezium.reader r
+       set session = own_session, version = follow.version, prefix = follow.prefix, active_at = now(),
+           former_prefixes = array_remove(array_remove(r.former_prefixes, r.prefix) || r.prefix, null),
+           starts = r.starts + debezium.unnoticed_starts();
+    -- The former session may have ended before Kafka had its last rows. A pause ends with it.
+    update debezium.request set ended_at = null where ended_at is not null;
+    delete from debezium.signal where type = 'pause-snapshot';
+  end if;
+  if skips_bad_events and not exists (select from debezium.lost_slot where cause = skipping) then
+    insert into debezium.lost_slot (cause) values (skipping);
+  end if;
+
+  delete from debezium.signal where type in ('snapshot-window-open', 'snapshot-window-close');
+  if not found and former.is_blocking then
+    with held as (
+      select l.pid, l.relation from pg_locks l join pg_stat_activity a using (pid) join debezium.declaration d on a.usename = d.role
+       where l.granted and a.datname = current_database() and a.state = 'idle in transaction'
+    )
+    update debezium.request set ended_at = now()
+     where ticket is not null
+       and table_id in (select relation from held where pid in (select pid from held where relation = 'debezium.snapshot_end'::regclass));
+  end if;
+  if found then
+    update debezium.reader set active_at = now();
+  end if;
+  delete from debezium.request where ended_at < confirmed or table_id not in (select id from debezium.declared_table);
+
+  -- When Debezium has read past its last signal or watermark and has written no other, it has nothing left to do.
+  if confirmed <= (select active_at from debezium.reader) or exists (select from debezium.signal where type = 'pause-snapshot') then
+    return;
+  elsif exists (select from debezium.request where ticket is not null) then
+    perform debezium.note_failure();
+  else
+    update debezium.reader set is_blocking = false where is_blocking;
+    perform debezium.signal_next() where not debezium.is_late();
+  end if;
+end $$;
+
+revoke all on function debezium.note_chunk, debezium.in_chunk, debezium.condition, debezium.signal_next, debezium.note_failure,
+  debezium.follow from public;
+grant select on debezium.snapshot_end to :"cdc_user";
+grant execute on function debezium.note_chunk, debezium.in_chunk, debezium.follow to :"cdc_user";

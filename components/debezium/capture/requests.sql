@@ -1,0 +1,87 @@
+-- The tables whose rows are still to be sent. follow.sql sends them, and deletes a request when Kafka has all its rows.
+create table if not exists debezium.request (
+  id bigint generated always as identity primary key,
+  table_id regclass not null,
+  is_held boolean not null default true, -- It waits for a person to send or dismiss it.
+  -- What a user's own signal asked for.
+  is_blocking boolean not null default false,
+  filter text, -- The condition of an incremental snapshot, or the query of a blocking one.
+  surrogate_key text,
+  failures integer not null default 0,
+  due_at timestamptz not null default now(),
+  ticket bigint unique, -- The attempt that Debezium works on.
+  ended_at timestamptz -- That attempt has read the last row.
+);
+
+create or replace function debezium.declared_tables() returns regclass[]
+  language sql stable set search_path = pg_catalog, pg_temp as $$
+  select array(select id from debezium.declared_table order by name)
+$$;
+
+-- Sends all rows of these tables again, by default of all captured ones.
+create or replace procedure debezium.send_tables(variadic tables regclass[] default debezium.declared_tables())
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  others constant text := (
+    select string_agg(coalesce(given::text, 'null'), ', ')
+      from unnest(coalesce(tables, '{null}')) given where not exists (select from debezium.declared_table where id = given)
+  );
+begin
+  if others is not null then
+    raise 'change data capture does not have %', others
+      using hint = 'Name tables of the setting debezium.capture. The rows of a partition are sent with its partitioned table.';
+  end if;
+  delete from debezium.request where is_held and table_id = any (tables);
+  insert into debezium.request (table_id, is_held) select unnest(tables), false;
+end $$;
+
+-- What 0.5.0 and earlier versions left pending.
+do $$
+begin
+  if to_regclass('debezium.snapshot_request') is null then
+    return;
+  end if;
+  -- The slot's catalog_xmin passes a transaction only after Debezium has confirmed it.
+  if exists (select from debezium.snapshot_request) or exists (
+    select from debezium.signal, pg_replication_slots s join debezium.declaration d on s.slot_name = d.slot
+     where type = 'execute-snapshot' and data ~* '"blocking"' and age(signal.xmin) between 0 and age(s.catalog_xmin)
+  ) then
+    perform debezium.note_gap('the update to 0.6.0 restarted Debezium while a blocking snapshot was pending');
+  end if;
+  drop table debezium.snapshot_request;
+  drop function if exists debezium.follow_snapshot;
+end $$;
+do $$
+begin
+  if exists (select from pg_class where oid = to_regclass('debezium.added_table') and relkind = 'r') then
+    insert into debezium.request (table_id) select id from debezium.added_table;
+    drop table debezium.added_table;
+  end if;
+end $$;
+
+create or replace view debezium.added_table as select table_id as id from debezium.request where is_held;
+
+create or replace procedure debezium.send_added_tables()
+  language sql set search_path = pg_catalog, pg_temp as $$
+  update debezium.request set is_held = false where is_held
+$$;
+
+create or replace function debezium.problems_of_requests() returns setof text
+  language sql stable set search_path = pg_catalog, pg_temp as $$
+  select format(
+           case state
+             when 'held' then 'change data capture has got %1$s: rows from before are in no event. When no update runs, send them: %2$s'
+             when 'paused' then 'a signal has paused the sending of %1$s. Go on with the signal resume-snapshot'
+             when 'failed' then 'sending %1$s has failed (%3$s times), and is repeated at %4$s. See why: kubectl logs --namespace nx-search'
+               ' --selector app.kubernetes.io/name=debezium --tail=1000 | grep -A 3 -E ''ERROR|WARN.*napshot''. To give up: %5$s'
+             else 'rows of %1$s are being sent, which needs no action'
+           end,
+           debezium.listed(array_agg(table_id::text)), debezium.command('call debezium.send_added_tables()'), max(failures),
+           greatest(min(due_at), now())::timestamptz(0), debezium.command('delete from debezium.request where failures > 1'))
+    from debezium.request r join debezium.declared_table t on t.id = r.table_id,
+         lateral (select case when is_held then 'held'
+                              when exists (select from debezium.signal where type = 'pause-snapshot') then 'paused'
+                              when failures > 1 and ticket is null then 'failed' end as state) s
+   group by state order by state
+$$;
+revoke all on routine debezium.declared_tables, debezium.send_tables, debezium.send_added_tables, debezium.problems_of_requests from public;

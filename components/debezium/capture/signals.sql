@@ -1,0 +1,45 @@
+-- Users' own signals become requests, so that they are sent one after the other and followed to their end.
+
+-- Whether an entry of a signal's data-collections means a table. It is a name, maybe quoted, or a regular expression of Java.
+create or replace function debezium.is_named(name text, entry text) returns boolean
+  language plpgsql immutable set search_path = pg_catalog, pg_temp as $$
+begin
+  return name = replace(trim(entry), '"', '') or name ~* format('^(?:%s)$', regexp_replace(trim(entry), '\(\?i\)|\\[QE]', '', 'g'));
+end $$;
+
+create or replace function debezium.take_signal() returns trigger
+  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
+declare
+  signal constant jsonb := coalesce(nullif(new.data, ''), '{}');
+  entries constant text[] := array(select jsonb_array_elements_text(signal -> 'data-collections'));
+  named constant regclass[] := array(
+    select id from debezium.declared_table where exists (select from unnest(entries) entry where debezium.is_named(name, entry))
+  );
+begin
+  if new.type = 'resume-snapshot' then
+    delete from debezium.signal where type = 'pause-snapshot';
+    return new;
+  elsif new.type = 'stop-snapshot' then
+    -- Without its ticket, Debezium finds no more rows. After a real stop, 3.0 would begin the next table at this one's position.
+    update debezium.request set is_held = true, ticket = null, ended_at = null
+     where not is_blocking and (entries = '{}' or table_id = any (named));
+  elsif named = '{}' then
+    raise 'the data-collections of this signal name no captured table: %', new.data
+      using hint = 'To send a table again: call debezium.send_tables(''SCHEMA.TABLE'')';
+  else
+    insert into debezium.request (table_id, is_held, is_blocking, surrogate_key, filter)
+    select id, false, coalesce(signal ->> 'type' ilike 'blocking', false), nullif(signal ->> 'surrogate-key', ''),
+           (select nullif(c ->> 'filter', '') from jsonb_array_elements(signal -> 'additional-conditions') c
+             where debezium.is_named(name, c ->> 'data-collection') limit 1)
+      from debezium.declared_table where id = any (named) order by name;
+  end if;
+  new.data := json_build_object('message', format('The signal %s was taken over by debezium.request', new.type), 'signal', signal);
+  new.type := 'log';
+  return new;
+end $$;
+revoke all on function debezium.is_named, debezium.take_signal from public;
+
+create or replace trigger take_signal before insert on debezium.signal for each row
+  when (new.type in ('execute-snapshot', 'stop-snapshot', 'resume-snapshot')
+        and current_setting('debezium.is_own_signal', true) is distinct from 'on')
+  execute function debezium.take_signal();

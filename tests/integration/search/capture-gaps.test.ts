@@ -1,0 +1,127 @@
+/** What the database itself notices of gaps in change events. tests/e2e/cdc-completeness.test.ts has the real Debezium. */
+import { afterAll, afterEach, beforeAll, expect, test } from "@jest/globals";
+import { SearchDatabase } from "./servers.ts";
+
+const database = new SearchDatabase(25790);
+const { primary } = database.pair;
+const problems = () => primary.sql("select * from debezium.problems() problem where problem !~ '^change events are'");
+const run = (statements: string) => expect(primary.sql(statements)).toBe("");
+const asApplication = (statements: string) => run(`set role nx_seller_operator; ${statements}`);
+const dismiss = () =>
+  primary.sql("delete from debezium.request; delete from debezium.lost_slot; delete from debezium.signal");
+const signal = (data: object) =>
+  primary.sql(
+    `insert into debezium.signal values (gen_random_uuid(), 'execute-snapshot', $$${JSON.stringify(data)}$$)`,
+  );
+const requests = () => primary.sql("select name, blocks from debezium.planned_request order by name").split("\n");
+
+beforeAll(async () => {
+  await database.start();
+  primary.sql("select debezium.beat()");
+  asApplication(`create table sale.orders (id int primary key); create table sale."Order Item" (id int primary key);
+                 create table sale.notes (note text); create table finance.fees (id int primary key)`);
+});
+afterEach(dismiss);
+afterAll(() => database.remove());
+
+test("tables that are created, dropped or made again are no gap", () => {
+  asApplication(`create table sale.a (id int); drop table sale.a; create table sale.a as select 1; drop table sale.a;
+                 create table sale.p (id int) partition by list (id); create table sale.p1 partition of sale.p default`);
+  expect(problems()).toBe("");
+});
+
+test.each([
+  ["renamed", "create table sale.b (); alter table sale.b rename to renamed", "sale.renamed"],
+  ["moved", "create table finance.moved (); alter table finance.moved set schema sale", "sale.moved"],
+  ["detached", "alter table sale.p detach partition sale.p1", "sale.p1"],
+  ["made logged", "create unlogged table sale.logged (); alter table sale.logged set logged", "sale.logged"],
+])("a table that is %s waits for its rows to be sent", (_, statements, table) => {
+  asApplication(statements);
+  expect(problems()).toMatch(new RegExp(`^change data capture has got ${table}: .*send_added_tables\\(\\)'$`));
+  primary.sql("call debezium.send_added_tables()");
+  expect(problems()).toBe(`rows of ${table} are being sent, which needs no action`);
+});
+
+test("a table that takes the place of another can hide deletes", () => {
+  asApplication(
+    "create table finance.orders (id int primary key); drop table sale.orders; alter table finance.orders set schema sale",
+  );
+  expect(problems()).toContain("Deletes in the tables (sale.orders) may be in no event");
+});
+
+test("a schema that is captured for the second time can hide deletes", () => {
+  database.prepareCapture("public sale finance");
+  expect(problems()).toMatch(/^change data capture has got finance.fees: [^\n]*$/);
+  database.prepareCapture();
+  expect(problems()).toBe("");
+  database.prepareCapture("public sale finance");
+  expect(problems()).toContain("Deletes in the tables (finance.fees) may be in no event");
+  database.prepareCapture();
+});
+
+test("one call chooses the way of each table, and refuses what is not captured", () => {
+  expect(primary.sql("call debezium.send_tables('sale.orders', 'finance.fees')")).toContain(
+    "does not have finance.fees",
+  );
+  expect(primary.sql("call debezium.send_tables(null)")).toContain("does not have null");
+  primary.sql(`call debezium.send_tables('sale.orders', 'sale."Order Item"', 'sale.notes')`);
+  expect(requests()).toEqual(["sale.Order Item|t", "sale.notes|t", "sale.orders|f"]);
+});
+
+test.each(["sale.orders", "sale\\.ord.*s", '"sale"."orders"', "(?i)SALE\\.ORDERS", "\\Qsale.orders\\E"])(
+  "a user's signal for %s becomes a request",
+  (name) => {
+    signal({ "data-collections": [name] });
+    expect(requests()).toEqual(["sale.orders|f"]);
+    expect(primary.sql("select type from debezium.signal")).toBe("log");
+  },
+);
+
+test("a signal for no captured table is refused", () => {
+  expect(signal({ "data-collections": ["finance.fees"] })).toContain("name no captured table");
+});
+
+test("many tables without a key share one signal, also in the signal table of 0.4.0", () => {
+  const names = Array.from({ length: 40 }, (_, index) => `${"n".repeat(60)}${10 + index}`);
+  run("alter table debezium.signal alter data type varchar(2048)");
+  database.prepareCapture();
+  const add = (name: string) =>
+    `create table sale.${name} (id int); insert into debezium.added_table values ('sale.${name}'::regclass)`;
+  run(`${names.map(add).join("; ")}; call debezium.send_added_tables(); select debezium.signal_next()`);
+  expect(JSON.parse(primary.sql("select json_agg(data::json) from debezium.signal"))).toEqual([
+    { type: "blocking", "data-collections": [...names.map((name) => `sale\\.${name}`), "debezium\\.snapshot_end"] },
+  ]);
+});
+
+test("a table with a deferrable key can be updated", () => {
+  asApplication(
+    "create table sale.seats (id int primary key deferrable); insert into sale.seats values (1); update sale.seats set id = 2",
+  );
+  expect(primary.sql("table sale.seats")).toBe("2");
+});
+
+test.each([
+  ["nothing", "", /^$/],
+  [
+    "a dismissed lost slot's snapshot",
+    "insert into debezium.snapshot_request default values",
+    /pending.*\nrows of .*sale.orders/,
+  ],
+  [
+    "a user's blocking signal",
+    `insert into debezium.signal values (1, 'execute-snapshot', '{"type": "blocking"}')`,
+    /was pending/,
+  ],
+  ["a lost slot", "insert into debezium.lost_slot default values", /^at .* the replication slot was lost/],
+  [
+    "an added table",
+    "insert into debezium.added_table values ('sale.notes'::regclass)",
+    /^change data capture has got sale.notes:/,
+  ],
+])("what is pending in a database of 0.5.0 comes over: %s", (_, statement, expected) => {
+  run("set client_min_messages = warning; drop schema debezium cascade");
+  database.prepareCapture(undefined, "6c663992");
+  run(`select debezium.beat(); ${statement}`);
+  database.prepareCapture();
+  expect(problems()).toMatch(expected);
+});

@@ -25,7 +25,9 @@ export class ConfigFile {
       const { text, encoding } = mayBeMissing && !existsSync(path) ? { text: example, encoding: utf8 } : readText(path);
       this.encoding = encoding;
       this.newline = text.includes("\r\n") ? "\r\n" : "\n";
-      const content: unknown = JSON.parse(text.trim() || "{}");
+      // A failed redirection leaves an empty file, under which every policy would be advisory.
+      if (text.trim() === "") throw new Error("it is empty");
+      const content: unknown = JSON.parse(text.trim());
       if (!isPlainObject(content)) throw new Error("it is not a JSON object");
       this.content = content;
       this.policies = policiesOf(content);

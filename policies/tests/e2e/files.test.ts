@@ -28,11 +28,19 @@ test.each([
   [2, { all: { namespaces: { shop: "mandatroy" } } }],
   [2, { all: { namespace: { shop: "mandatory" } } }],
   [1, { version: 2, policies: { all: "mandatory" } }],
+  [0, {}],
   [2, { version: 2, all: "mandatory" }],
   [2, { version: 3, policies: {} }],
 ])("exits with %i for %j", async (code, config) => {
   configure(config);
   expect(await check()).toMatchObject({ code });
+});
+
+test.each(["", " \r\n", "\ufeff"])("the blank configuration %j is refused, and stays as it is", async (blank) => {
+  pulumi.write("policies.json", blank);
+  for (const args of [[], ["--baseline"]])
+    expect(await check(...args)).toMatchObject({ code: 2, output: containing("policies.json: it is empty") });
+  expect(read("policies.json")).toBe(blank);
 });
 
 test("the README's section on existing stacks gives the configuration that its first report needs", async () => {

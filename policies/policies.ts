@@ -1,9 +1,11 @@
-import type { EnforcementLevel, Policies, PolicyConfigSchema, PolicyPackConfig } from "@pulumi/policy";
+import type { EnforcementLevel, Policies, PolicyPackConfig } from "@pulumi/policy";
 import { exemptionsPolicy } from "./crossguard/exemptions.ts";
 import type { PackPolicy } from "./crossguard/policy.ts";
 import { SharedExemptions, type SharedSettings } from "./crossguard/shared-exemptions.ts";
-import type { Settings } from "./crossguard/settings.ts";
+import { controlsOf, type Settings } from "./crossguard/settings.ts";
+import { withUnread } from "./crossguard/unread.ts";
 import type { Resource } from "./kubernetes/objects.ts";
+import { PreviewInputs } from "./kubernetes/preview-inputs.ts";
 import { watchSecrets } from "./kubernetes/secrets.ts";
 import { network } from "./network/policy.ts";
 import type { NetworkSettings } from "./network/rule.ts";
@@ -65,12 +67,15 @@ export class KubernetesPolicies {
 
 export function packPolicies(): PackPolicy[] {
   const shared = new SharedExemptions();
-  const policies = makers.map((make) => make(shared));
-  return [...policies, exemptionsPolicy(shared, controlsOf(policies))].map((policy) => observed(policy, shared));
+  const inputs = new PreviewInputs();
+  const policies = makers.map((make) => withUnread(make(shared), shared));
+  return [...policies, exemptionsPolicy(shared, new Set(policies.flatMap(controlsOf)))].map((policy) =>
+    observed(policy, shared, inputs),
+  );
 }
 
-/** Prepares each run of a policy: its findings need the generated names and the secrets of its resources. */
-function observed(policy: PackPolicy, shared: SharedExemptions): PackPolicy {
+/** Prepares each run of a policy: it needs the inputs, the generated names and the secrets of its resources. */
+function observed(policy: PackPolicy, shared: SharedExemptions, inputs: PreviewInputs): PackPolicy {
   const { validateResource, validateStack, remediateResource } = policy;
   const on = <T>(resources: readonly Resource[], run: () => T): T => {
     shared.observe(resources);
@@ -79,19 +84,16 @@ function observed(policy: PackPolicy, shared: SharedExemptions): PackPolicy {
   };
   return {
     ...policy,
-    ...(validateResource && { validateResource: (args, report) => on([args], () => validateResource(args, report)) }),
-    ...(validateStack && { validateStack: (args, report) => on(args.resources, () => validateStack(args, report)) }),
+    validateResource: (args, report) => {
+      inputs.remember(args);
+      on([args], () => validateResource?.(args, report));
+    },
+    validateStack: (args, report) => {
+      const resources = inputs.complete(args.resources);
+      on(resources, () => validateStack?.({ ...args, resources }, report));
+    },
     ...(remediateResource && { remediateResource: (args) => on([args], () => remediateResource(args)) }),
   };
-}
-
-/** The names of policies and of their controls. */
-function controlsOf(policies: Policies): ReadonlySet<string> {
-  const names = policies.map(({ name }) => name);
-  const controls = policies.flatMap(({ configSchema }) => {
-    return Object.keys((configSchema?.properties.controls as PolicyConfigSchema | undefined)?.properties ?? {});
-  });
-  return new Set([...names, ...controls]);
 }
 
 /** Sets every level explicitly: the SDK passes settings without a level to the engine as advisory, ignoring `all`. */

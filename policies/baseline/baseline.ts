@@ -74,16 +74,19 @@ export class Baseline {
     return container && `The baseline does not accept this for container "${container}".`;
   }
 
-  get usage(): Pick<UsageRecord, "narrowed" | "outdated" | "repaired" | "repairedAt"> {
+  /** @param undetermined the controls that lack a verdict, whose unused entries may not be repaired */
+  usage(undetermined: ReadonlySet<string>): Omit<UsageRecord, "type" | "accepted" | "unused"> {
     const narrowed = combined([...this.accepted.values()]);
     const counts = new Map(narrowed.map((entry) => [keyOf(entry), entry.count ?? 1]));
     const used = [...this.byKey].filter(([, { instances }]) => instances.size > 0);
     const unused = [...this.byKey.values()].filter(({ instances }) => instances.size === 0);
+    const repaired = unused.filter(({ entry }) => !undetermined.has(entry.control));
     return {
       narrowed,
       outdated: used.filter(([key, { entry }]) => counts.get(key) !== (entry.count ?? 1)).length,
-      repaired: unused.map(({ entry }) => shown(entry)),
-      repairedAt: unused.map(({ index }) => index),
+      repaired: repaired.map(({ entry }) => shown(entry)),
+      repairedAt: repaired.map(({ index }) => index),
+      undeterminedAt: unused.filter(({ entry }) => undetermined.has(entry.control)).map(({ index }) => index),
     };
   }
 

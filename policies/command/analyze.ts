@@ -88,14 +88,17 @@ function analyzeState(path: string, directory: string): Run {
 
 function preview(stack: string | undefined, directory: string): Run {
   const { status, events, stderr } = runPulumi(["preview", ...(stack ? [`--stack=${stack}`] : [])], directory);
-  const errors = events
-    .flatMap(({ diagnosticEvent: event }) => (event?.severity === "error" ? [event.message.trim()] : []))
-    .filter((message) => message !== "preview failed");
-  const isComplete = errors.length === 0 && events.some((event) => event.policyAnalyzeStackSummaryEvent);
+  const diagnostics = events
+    .flatMap(({ diagnosticEvent }) => diagnosticEvent ?? [])
+    .filter(({ severity, message }) => severity !== "debug" && message.trim() !== "preview failed");
+  const hasErrors = diagnostics.some(({ severity }) => severity === "error");
+  const isComplete = !hasErrors && events.some((event) => event.policyAnalyzeStackSummaryEvent);
   const isViolated = events.some(({ policyEvent }) => policyEvent?.enforcementLevel === "mandatory");
   if (isComplete && (status === 0 || isViolated)) return { events, warnings: stderr };
+  // What a program prints has the severity of information, also when it says why the program stops.
+  const printed = diagnostics.map(({ message }) => message.trimEnd());
   throw new Error(
-    `${[...errors, stderr].join("\n").trim()}\nThe stack was not checked. ` +
+    `${[...printed, stderr].join("\n").trim()}\nThe stack was not checked. ` +
       `The command needs a folder in which \`pulumi preview\` succeeds, ${requirements}`,
   );
 }
@@ -107,6 +110,7 @@ function resultOf(events: readonly EngineEvent[]): Omit<Analysis, "warnings" | "
     outdated: 0,
     repaired: [],
     repairedAt: [],
+    undeterminedAt: [],
     unused: [],
   };
   let exempted = 0;

@@ -25,15 +25,15 @@ function run(options: Options): number {
 /** @returns the analysis with the new baseline */
 function updateBaseline(file: ConfigFile, options: Options): Analysis {
   file.enableBaseline();
-  const { findings, narrowed, outdated, repairedAt } = analyze(options, file.forPulumi);
+  const { findings, narrowed, outdated, repairedAt, undeterminedAt } = analyze(options, file.forPulumi);
   const added = options.baseline ? findings.flatMap(({ acceptable }) => acceptable) : [];
-  const kept = options.prune ? [] : repairedAt.flatMap((index) => file.baseline[index] ?? []);
+  const kept = [...undeterminedAt, ...(options.prune ? [] : repairedAt)].flatMap((index) => file.baseline[index] ?? []);
   file.baseline = [...narrowed, ...added, ...kept];
   const after = analyze(options, file.forPulumi);
   file.save();
   console.error(
     `${file.path}: added ${counted(added.length, "entry", "entries")} to the baseline, ` +
-      `removed ${repairedAt.length - kept.length}${outdated > 0 ? `, narrowed ${outdated}` : ""}.`,
+      `removed ${options.prune ? repairedAt.length : 0}${outdated > 0 ? `, narrowed ${outdated}` : ""}.`,
   );
   return after;
 }

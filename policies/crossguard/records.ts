@@ -36,5 +36,7 @@ export interface UsageRecord {
   /** The entries that accept nothing, without secrets, and their positions in the configuration. */
   readonly repaired: readonly BaselineEntry[];
   readonly repairedAt: readonly number[];
+  /** The positions of entries that accept nothing now, but may once all values are known. */
+  readonly undeterminedAt: readonly number[];
   readonly unused: readonly Exemption[];
 }

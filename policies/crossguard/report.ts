@@ -12,7 +12,14 @@ import { textOf, type Finding } from "./finding.ts";
 import { wantsRecords, type FindingRecord } from "./records.ts";
 import { send } from "./send.ts";
 import type { SharedExemptions } from "./shared-exemptions.ts";
-import { levelOfNamespace, rejectUnknownSettings, weakest, type Settings, type ViolationLevel } from "./settings.ts";
+import {
+  controlsOf,
+  levelOfNamespace,
+  rejectUnknownSettings,
+  weakest,
+  type Settings,
+  type ViolationLevel,
+} from "./settings.ts";
 
 /** The name, description and configuration schema of a policy. */
 export interface PolicyFacts {
@@ -122,19 +129,35 @@ export class Reporter<T extends Settings = Settings> {
   /** Reports the unknown values that the policy had to read. */
   reportUnknown(object: KubernetesObject, { unknown }: Notes = object.notes): void {
     if (unknown.size === 0) return;
-    const message = `${title(object)} was checked only in part. Unknown or encrypted values:`;
-    this.reportUndetermined(object, message, [...unknown]);
+    for (const path of unknown) this.claim(object, path);
+    this.reportUndetermined(object, checkedInPart(object), [...unknown]);
   }
 
-  /** Reports a possible violation: whether it is one depends on values that are unknown before the update. */
-  reportUndetermined(subject: Subject, message: string, details: readonly string[]): void {
+  /** The same for values that all policies need, such as a pod's whole spec. */
+  reportUnknownOnce(object: KubernetesObject, { unknown }: Notes): void {
+    if (unknown.size > 0) this.reportUndeterminedOnce(object, checkedInPart(object), [...unknown]);
+  }
+
+  /** Leaves out the details that another policy has reported at the same level. */
+  reportUndeterminedOnce(subject: Subject, message: string, details: readonly string[]): void {
+    this.shared.noteUndetermined(controlsOf(this.facts));
+    const unreported = details.filter((detail) => this.claim(subject, detail));
+    if (unreported.length > 0) this.reportUndetermined(subject, message, unreported);
+  }
+
+  /**
+   * Reports a possible violation: whether it is one depends on values that are unknown before the update.
+   * @param atMost the level of that violation, if it may be lower than the policy's
+   */
+  reportUndetermined(subject: Subject, message: string, details: readonly string[], atMost?: ViolationLevel): void {
+    this.shared.noteUndetermined(controlsOf(this.facts));
     this.report(subject, {
       control: "unknown",
       message,
       details,
       why: "Whether there is a violation depends on these.",
       fix: `use values that are known in the preview, give Pulumi the stack's passphrase, or lower the setting "unknown" of ${this.facts.name}`,
-      level: this.unknownLevel,
+      level: weakest(this.unknownLevel, atMost),
     });
   }
 
@@ -142,7 +165,14 @@ export class Reporter<T extends Settings = Settings> {
     return this.settings.unknown ?? "advisory";
   }
 
-  private controlsOf(control: string | undefined): readonly string[] {
+  /** @returns false if another policy reports this unknown value in the same way */
+  private claim(subject: Subject, value: string): boolean {
+    const level = this.levelOf(subject, { control: "unknown", level: this.unknownLevel });
+    const key = JSON.stringify([subject.urn, value, level, this.isExempt(subject, "unknown", { value })]);
+    return this.shared.claim(key, this.facts.name);
+  }
+
+  private namesOf(control: string | undefined): readonly string[] {
     return control === undefined ? [this.facts.name] : [control, this.facts.name];
   }
 
@@ -152,7 +182,7 @@ export class Reporter<T extends Settings = Settings> {
 
   /** The exemptions of the configuration that are meant for a violation, expired or not. */
   private configured(subject: Subject, { control, isAboutExemptions }: Control, occurrence: Occurrence): Exemption[] {
-    const controls = this.controlsOf(control);
+    const controls = this.namesOf(control);
     return [...(this.settings.exemptions ?? []), ...this.shared.list].filter(
       (each) => covers(each, subject, controls, occurrence) && (!isAboutExemptions || each.control === control),
     );
@@ -165,11 +195,11 @@ export class Reporter<T extends Settings = Settings> {
   ): (each: Occurrence) => Exemption | "baseline" | undefined {
     const annotated = of.isAboutExemptions
       ? undefined
-      : annotatedExemption(subject, this.controlsOf(of.control), this.shared);
+      : annotatedExemption(subject, this.namesOf(of.control), this.shared);
     const isValid = ({ until }: Exemption) => until === undefined || validityOf(until, Date.now()) === "valid";
     return (each) => {
       const exemption = this.configured(subject, of, each).find(isValid) ?? annotated;
-      if (exemption !== undefined || this.shared.baseline.isEmpty) return exemption;
+      if (exemption !== undefined || this.shared.baseline.isEmpty || of.control === "unknown") return exemption;
       // Asks for every part, or the entries of the later ones would seem repaired.
       const isAccepted = !this.identify(subject, of, each).map(accepts).includes(false);
       return isAccepted && !this.isOverdue(subject, of, each) ? "baseline" : undefined;
@@ -180,7 +210,7 @@ export class Reporter<T extends Settings = Settings> {
   private isOverdue(subject: Subject, of: Control, occurrence: Occurrence): boolean {
     return (
       this.configured(subject, of, occurrence).length > 0 ||
-      hasExpiredAnnotation(subject, this.controlsOf(of.control), this.shared)
+      hasExpiredAnnotation(subject, this.namesOf(of.control), this.shared)
     );
   }
 
@@ -188,7 +218,7 @@ export class Reporter<T extends Settings = Settings> {
     const expired = new Set(occurrences.flatMap((each) => this.configured(subject, finding, each)));
     for (const exemption of expired) this.shared.noteUse(exemption);
     const remarks = [...expired].map(({ until, reason }) => `The exemption expired: it ended on ${until} (${reason}).`);
-    const remark = remarkOn(subject, this.controlsOf(finding.control), this.shared);
+    const remark = remarkOn(subject, this.namesOf(finding.control), this.shared);
     if (remark !== undefined) remarks.push(remark.text);
     const own = remark?.isUndetermined ? weakest(finding.level, this.unknownLevel) : finding.level;
     const level = this.levelOf(subject, { ...finding, level: own });
@@ -235,6 +265,10 @@ export class Reporter<T extends Settings = Settings> {
     if (level === undefined) this.sink(text, urn);
     else send(this.sink, { message: `${this.facts.description}\n${text}`, urn, enforcementLevel: level });
   }
+}
+
+function checkedInPart(object: KubernetesObject): string {
+  return `${title(object)} was checked only in part. Unknown or encrypted values:`;
 }
 
 /** The namespace whose level applies to an object: for a Namespace, itself; empty, which `*` matches, if it has none. */

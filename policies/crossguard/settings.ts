@@ -89,6 +89,12 @@ export function schemaOf(
   };
 }
 
+/** The names of a policy and of its controls. */
+export function controlsOf(policy: { readonly name: string; readonly configSchema: PolicyConfigSchema }): string[] {
+  const controls = policy.configSchema.properties.controls as PolicyConfigSchema | undefined;
+  return [policy.name, ...Object.keys(controls?.properties ?? {})];
+}
+
 /** @throws if the configuration has an unknown key, so that a misspelt setting does not go unnoticed. */
 export function rejectUnknownSettings(policy: string, schema: PolicyConfigSchema, config: object): void {
   const known = Object.keys(schema.properties);

@@ -24,6 +24,9 @@ export class SharedExemptions {
   names = new GeneratedNames();
   private readonly providers = new Set<string>();
   private readonly used = new Set<Exemption>();
+  /** The controls that an unknown value has kept from a verdict. */
+  private readonly undetermined = new Set<string>();
+  private readonly claims = new Map<string, string>();
   private readonly isForCommand = wantsRecords();
   private accepted = 0;
 
@@ -35,6 +38,8 @@ export class SharedExemptions {
     this.names = new GeneratedNames();
     this.providers.clear();
     this.used.clear();
+    this.undetermined.clear();
+    this.claims.clear();
     this.accepted = 0;
   }
 
@@ -61,17 +66,29 @@ export class SharedExemptions {
     this.used.add(exemption);
   }
 
+  /** Entries and exemptions for these controls may be needed once all values are known, so none counts as unused. */
+  noteUndetermined(controls: readonly string[]): void {
+    for (const control of controls) this.undetermined.add(control);
+  }
+
+  /** Leaves a report to the first policy that asks for it. @returns whether that is this policy */
+  claim(report: string, policy: string): boolean {
+    if (!this.claims.has(report)) this.claims.set(report, policy);
+    return this.claims.get(report) === policy;
+  }
+
   /** Counts one finding that the baseline accepts. */
   noteAccepted(): void {
     this.accepted += 1;
   }
 
   get usage(): UsageRecord {
+    const mayBeNeeded = ({ control = "*" }: Exemption) => [...this.undetermined].some((each) => matches(control, each));
     return {
       type: "usage",
       accepted: this.accepted,
-      ...this.baseline.usage,
-      unused: this.list.filter((exemption) => !this.used.has(exemption)),
+      ...this.baseline.usage(this.undetermined),
+      unused: this.list.filter((exemption) => !this.used.has(exemption) && !mayBeNeeded(exemption)),
     };
   }
 }

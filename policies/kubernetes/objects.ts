@@ -11,6 +11,12 @@ export interface Resource {
   readonly name: string;
   readonly props: unknown;
   readonly provider?: { readonly urn?: string; readonly name?: string; readonly props: unknown };
+  /** Only stack policies receive this and the dependencies. */
+  readonly parent?: { readonly urn: string };
+  /** The resources that each input depends on. */
+  readonly propertyDependencies?: Readonly<Record<string, readonly { readonly urn: string }[]>>;
+  /** Pulumi shows none of its objects in this run. */
+  readonly isUnread?: boolean;
 }
 
 /** A Kubernetes object that a resource creates. */
@@ -84,7 +90,7 @@ const types = new Map<string, ResourceType | undefined>();
 export function objectsOf(resource: Resource, filter: KindFilter = isChecked): readonly KubernetesObject[] {
   const type = cached(resource.type);
   const isList = type?.form === "list";
-  if (type === undefined || !(isList || filter(type.group, type.kind))) return [];
+  if (type === undefined || resource.isUnread || !(isList || filter(type.group, type.kind))) return [];
   const notes = new Notes();
   const root = Value.root(resource.props, notes, { partial: type.form === "patch" });
   if (!isList) return [objectAt({ value: root, type, notes }, resource)];
@@ -145,6 +151,11 @@ export function title(object: Pick<KubernetesObject, "kind" | "namespace" | "nam
   return printable(`${kind} ${prefix}${object.name}`);
 }
 
+/** A resource's name in messages, for example `Chart redis`. */
+export function titleOfResource({ type, name }: Resource): string {
+  return printable(`${type.slice(type.lastIndexOf(":") + 1)} ${name}`);
+}
+
 function cached(token: string): ResourceType | undefined {
   if (!types.has(token)) types.set(token, parseType(token));
   return types.get(token);
@@ -179,6 +190,8 @@ function objectAt({ value, type, notes }: Member, resource: Resource): Kubernete
   // The API server shortens the prefix to make room for its five characters.
   const isGenerated = prefix && (name === undefined || name.slice(0, -5) === prefix.slice(0, 58));
   if (isGenerated && name !== undefined) derivedFrom(prefix, name);
+  // A provider names an object only once its own settings are known.
+  const isAutoNamed = type.form !== "patch" && (isUnnamed(metadata) || hasAutoName(metadata));
   return {
     urn: resource.urn,
     provider: resource.provider?.name,
@@ -187,14 +200,18 @@ function objectAt({ value, type, notes }: Member, resource: Resource): Kubernete
     namespace: namespaceOf(metadata, resource),
     name: name ?? prefix ?? resource.name,
     knownName: name,
-    namePattern: isAutoNamed(metadata) ? `${resource.name}-*` : isGenerated ? `${prefix}*` : undefined,
+    namePattern: isAutoNamed ? `${resource.name}-*` : isGenerated ? `${prefix}*` : undefined,
     partial: type.form === "patch",
     value,
     notes,
   };
 }
 
-function isAutoNamed(metadata: Value): boolean {
+export function isUnnamed(metadata: Value): boolean {
+  return !metadata.get("name").isSet && !metadata.get("generateName").isSet;
+}
+
+function hasAutoName(metadata: Value): boolean {
   const annotations = metadata.get("annotations");
   return annotations.isMap && annotations.get("pulumi.com/autonamed").isSet;
 }
@@ -206,4 +223,11 @@ function namespaceOf(metadata: Value, resource: Resource): string | undefined {
   if (named !== undefined && named !== "") return named;
   const fromProvider = Value.root(resource.provider?.props, new Notes()).get("namespace");
   return fromProvider.isUnknown ? undefined : fromProvider.text() || "default";
+}
+
+/** Notes that an object's namespace is unknown: its own, or the provider's. */
+export function noteUnknownNamespace({ value, notes }: KubernetesObject): void {
+  const namespace = value.get("metadata", "namespace");
+  if (namespace.isUnknown) namespace.text();
+  else notes.unknown.add("the provider's namespace");
 }

@@ -22,6 +22,10 @@ export function isUnknownValue(raw: unknown): boolean {
   return raw.length === 36 ? unknownMarkers.has(raw) : raw === redacted;
 }
 
+export function containsUnknown(raw: unknown): boolean {
+  return typeof raw === "object" && raw !== null ? Object.values(raw).some(containsUnknown) : isUnknownValue(raw);
+}
+
 export function isPlainObject(raw: unknown): raw is Record<string, unknown> {
   return typeof raw === "object" && raw !== null && !Array.isArray(raw);
 }

@@ -111,7 +111,7 @@ export class NetworkModel extends NetworkStack {
 
   /** Whether objects other than NetworkPolicies may allow or deny connections in a namespace. */
   hasOtherPolicies({ unreadPolicies }: Namespace): boolean {
-    return unreadPolicies.length > 0 || this.unreadPolicies.length > 0;
+    return unreadPolicies.length > 0 || this.unreadPolicies.length > 0 || this.hasUnreadResources;
   }
 
   /** Objects that may create unknown pods in a namespace. */

@@ -60,13 +60,16 @@ export function network(shared: SharedExemptions): PackPolicy {
 }
 
 function validate(model: NetworkModel, reporter: Reporter<NetworkSettings>, stack: Subject): void {
-  const undecided = new Map<string, Undecided>();
+  const { settings } = reporter;
+  const outside = new Map<string, Undecided>();
+  const open = new Map<string, Undecided>();
   const elsewhere: RuleContext["elsewhere"] = (value, namespace, atMost) =>
-    undecided.set(value, { value, namespace, atMost });
+    outside.set(value, { value, namespace, atMost });
   noteUnreadPolicies(model, elsewhere);
-  const context = { settings: reporter.settings, elsewhere };
   for (const { id, why, fix: usual, level, find } of networkRules) {
-    for (const { subject, fix = usual, ...finding } of find(model, context)) {
+    const undecided: RuleContext["undecided"] = (value, namespace) =>
+      open.set(value, { value, namespace, atMost: settings.controls?.[id] ?? level });
+    for (const { subject, fix = usual, ...finding } of find(model, { settings, elsewhere, undecided })) {
       reporter.report(subject, {
         ...finding,
         control: id,
@@ -79,7 +82,10 @@ function validate(model: NetworkModel, reporter: Reporter<NetworkSettings>, stac
   }
   for (const object of model.objects) reporter.reportUnknown(object);
   for (const object of model.validated) reporter.reportMalformed(object);
-  reportElsewhere(undecided.values(), reporter, stack);
+  // Unknown values may be why a verdict is open, and what depends on those must stay out of baselines.
+  const hasUnknown = model.hasUnreadResources || model.objects.some(({ notes }) => notes.unknown.size > 0);
+  if (hasUnknown) reportUndecided(open.values(), "unknown", reporter, stack);
+  reportUndecided([...outside.values(), ...(hasUnknown ? [] : open.values())], "elsewhere", reporter, stack);
 }
 
 interface Undecided {
@@ -88,23 +94,39 @@ interface Undecided {
   readonly atMost: ViolationLevel | undefined;
 }
 
+const reasons = {
+  elsewhere: {
+    message: "Not checked, because this stack alone does not show it:",
+    why: "Objects that this pack cannot see may allow or deny connections.",
+    fix: 'check these in the cluster, or hide this report with network.elsewhere: "disabled"',
+  },
+  unknown: {
+    message: "Not checked, because the known values do not show it:",
+    why: "Values that are unknown before the update may allow or deny connections.",
+    fix: "check the stack again after the update",
+  },
+};
+
 /** One list for each level that the namespaces have. */
-function reportElsewhere(all: Iterable<Undecided>, reporter: Reporter<NetworkSettings>, stack: Subject): void {
-  const [control, level] = ["elsewhere", reporter.settings.elsewhere ?? "advisory"] as const;
+function reportUndecided(
+  all: Iterable<Undecided>,
+  control: keyof typeof reasons,
+  reporter: Reporter<NetworkSettings>,
+  stack: Subject,
+): void {
+  const level = reporter.settings[control] ?? "advisory";
   const byLevel = groupBy(all, ({ namespace, atMost }) =>
     weakest(reporter.levelOf(stack, { control, level, namespace }), atMost),
   );
   for (const [finalLevel, items] of byLevel) {
     reporter.report(stack, {
+      ...reasons[control],
       control,
       finalLevel,
-      message: "Not checked, because this stack alone does not show it:",
       details: items.map(({ value }) => value),
       // Without positions, which change when rules are reordered.
       values: items.map(({ value }) => value.replace(/\[\d+\]/g, "")),
       isWithin: narrowingOf(control),
-      why: "Objects that this pack cannot see may allow or deny connections.",
-      fix: 'check these in the cluster, or hide this report with network.elsewhere: "disabled"',
     });
   }
 }

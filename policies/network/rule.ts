@@ -34,6 +34,8 @@ export interface RuleContext {
   readonly settings: NetworkSettings;
   /** Collects what depends on objects outside the stack, with the namespace whose level applies, and a highest level. */
   readonly elsewhere: (what: string, namespace: string | undefined, atMost?: ViolationLevel) => void;
+  /** Collects the checks whose verdict is "maybe", so that none of them passes in silence. */
+  readonly undecided: (what: string, namespace: string | undefined) => void;
 }
 
 export interface NetworkFinding extends Pick<Finding, "message" | "details" | "values" | "namespace" | "fix"> {

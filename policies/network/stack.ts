@@ -1,8 +1,10 @@
 import { mayCreatePods } from "../kubernetes/custom-kinds.ts";
 import {
   isRelease,
+  noteUnknownNamespace,
   objectsOf,
   title,
+  titleOfResource,
   unreadableList,
   type KindFilter,
   type KubernetesObject,
@@ -48,6 +50,8 @@ export class NetworkStack {
   /** Unread objects that may create pods, or allow or deny connections, in any namespace. */
   readonly unreadPods: string[] = [];
   readonly unreadPolicies: string[] = [];
+  /** Some resources show none of their objects in this run. */
+  readonly hasUnreadResources: boolean;
   /** All objects that were read, with their unknown values. */
   readonly objects: KubernetesObject[] = [];
   /** Validated objects, with what the API server would reject. */
@@ -57,6 +61,9 @@ export class NetworkStack {
 
   constructor(resources: readonly Resource[]) {
     this.resources = resources;
+    const unread = resources.filter(({ isUnread }) => isUnread);
+    this.hasUnreadResources = unread.length > 0;
+    this.unreadPods.push(...unread.map(titleOfResource));
     const objects = applyPatches(resources.flatMap((resource) => objectsOf(resource, isRead)));
     this.objects.push(...objects);
     for (const object of objects)
@@ -167,13 +174,6 @@ export class NetworkStack {
     unreadPods.push(title(object));
     if (isRelease(object)) unreadPolicies.push(`whether ${title(object)} deploys network policies`);
   }
-}
-
-/** Notes that an object's namespace is unknown: its own, or the provider's. */
-function noteUnknownNamespace({ value, notes }: KubernetesObject): void {
-  const namespace = value.get("metadata", "namespace");
-  if (namespace.isUnknown) namespace.text();
-  else notes.unknown.add("the provider's namespace");
 }
 
 function usesOrdinals({ podSelector, rules }: NetworkPolicy): boolean {

@@ -28,3 +28,10 @@ export function anyOf(verdicts: Iterable<Verdict>): Verdict {
   }
   return found;
 }
+
+/** The items for which a check gives each verdict. */
+export function byVerdict<T>(items: readonly T[], check: (item: T) => Verdict): Record<Verdict, readonly T[]> {
+  const found: Record<Verdict, T[]> = { yes: [], no: [], maybe: [] };
+  for (const item of items) found[check(item)].push(item);
+  return found;
+}

@@ -5,7 +5,7 @@ import { Reporter, type PolicyFacts } from "../crossguard/report.ts";
 import { resourcePolicy } from "../crossguard/resource-policy.ts";
 import { schemaOf } from "../crossguard/settings.ts";
 import { stackPolicy } from "../crossguard/stack-policy.ts";
-import { title, type KubernetesObject, type PodTemplate } from "../kubernetes/objects.ts";
+import { noteUnknownNamespace, title, type KubernetesObject, type PodTemplate } from "../kubernetes/objects.ts";
 import { createsPods, podTemplateOf } from "../kubernetes/pods.ts";
 import { checkAdmission } from "./admission.ts";
 import type { Check, Violation } from "./check.ts";
@@ -16,7 +16,7 @@ import { narrowed, occurrencesOf } from "./occurrences.ts";
 import type { Pod } from "./pod.ts";
 import { readPod } from "./read-pod.ts";
 import { remediation } from "./remediate.ts";
-import { standardOf, type PodSecuritySettings } from "./standard.ts";
+import { standardOf, variesByNamespace, type PodSecuritySettings } from "./standard.ts";
 import { showVersion } from "./version.ts";
 
 const standardSchema = {
@@ -91,6 +91,7 @@ function validate(object: KubernetesObject, reporter: Reporter<PodSecuritySettin
         }));
     }
   }
+  if (object.namespace === undefined && variesByNamespace(reporter.settings)) noteUnknownNamespace(object);
   reporter.reportNotes(object);
 }
 

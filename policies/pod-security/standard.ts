@@ -23,3 +23,8 @@ export function standardOf(
   const { level = settings.level, version = settings.version }: Standard = typeof own === "object" ? own : {};
   return { level: level ?? "restricted", minor: parseVersion(version ?? "latest") };
 }
+
+/** Whether some namespace has a standard of its own. */
+export function variesByNamespace({ namespaces = {} }: PodSecuritySettings): boolean {
+  return Object.values(namespaces).some((own) => typeof own === "object" && (own.level ?? own.version) !== undefined);
+}

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { Policy } from "@pulumi/policy";
 import * as proto from "@pulumi/pulumi/proto/analyzer_pb";
 import { Struct, type JavaScriptValue } from "google-protobuf/google/protobuf/struct_pb";
+import type { PackPolicy } from "../crossguard/policy.ts";
 import { packName } from "../crossguard/records.ts";
 
 export function structOf(value: unknown): Struct {
@@ -21,7 +22,7 @@ export function severityOf({ severity }: Policy): proto.PolicySeverity {
 }
 
 /** What the engine learns about the pack. It validates the configuration with the schemas. */
-export function infoOf(policies: readonly Policy[]): proto.AnalyzerInfo {
+export function infoOf(policies: readonly PackPolicy[]): proto.AnalyzerInfo {
   // This file runs in bin/server/.
   const { version } = JSON.parse(readFileSync(join(__dirname, "../../package.json"), "utf8")) as { version: string };
   const info = new proto.AnalyzerInfo()
@@ -37,13 +38,13 @@ export function infoOf(policies: readonly Policy[]): proto.AnalyzerInfo {
   return info;
 }
 
-function describe(policy: Policy): proto.PolicyInfo {
+function describe(policy: PackPolicy): proto.PolicyInfo {
   const { name, description, configSchema, remediationSteps = "", url = "", framework } = policy;
   const { POLICY_TYPE_RESOURCE, POLICY_TYPE_STACK } = proto.PolicyType;
   return new proto.PolicyInfo()
     .setName(name)
     .setDescription(description)
-    .setPolicyType("validateResource" in policy ? POLICY_TYPE_RESOURCE : POLICY_TYPE_STACK)
+    .setPolicyType(policy.isStackPolicy ? POLICY_TYPE_STACK : POLICY_TYPE_RESOURCE)
     .setEnforcementlevel(proto.EnforcementLevel.ADVISORY)
     .setSeverity(severityOf(policy))
     .setConfigschema(new proto.PolicyConfigSchema().setProperties(structOf(configSchema?.properties ?? {})))

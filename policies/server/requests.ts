@@ -47,7 +47,13 @@ function readRepeated<T>(reader: Reader, end: number, read: (reader: Reader) => 
 
 /** `AnalyzeRequest`, `AnalyzerResource` and `AnalyzerProviderResource` number these fields alike. */
 function readResource(reader: Reader, end: number, omitted?: Omitted): Resource {
-  const resource = { type: "", props: {}, urn: "", name: "", provider: undefined as Resource | undefined };
+  const resource: { -readonly [Key in keyof Resource]: Resource[Key] } = {
+    type: "",
+    props: {},
+    urn: "",
+    name: "",
+    provider: undefined,
+  };
   while (reader.pos < end) {
     const tag = reader.uint32();
     const field = numberOf(tag);
@@ -56,9 +62,27 @@ function readResource(reader: Reader, end: number, omitted?: Omitted): Resource 
     else if (field === 3) resource.urn = reader.string();
     else if (field === 4) resource.name = reader.string();
     else if (field === 6) resource.provider = readResource(reader, endOfField(reader));
+    else if (field === 7) resource.parent = { urn: reader.string() };
+    // Dependencies matter only in place of outputs, which come before them.
+    else if (field === 9 && Object.keys(resource.props as object).length === 0)
+      resource.propertyDependencies = { ...resource.propertyDependencies, ...readDependencies(reader) };
     else skip(reader, tag);
   }
   return resource;
+}
+
+/** An entry of `propertyDependencies`. */
+function readDependencies(reader: Reader): Resource["propertyDependencies"] {
+  let key = "";
+  let sources: { urn: string }[] = [];
+  const end = endOfField(reader);
+  while (reader.pos < end) {
+    const tag = reader.uint32();
+    if (numberOf(tag) === 1) key = reader.string();
+    else if (numberOf(tag) === 2) sources = readRepeated(reader, endOfField(reader), () => ({ urn: reader.string() }));
+    else skip(reader, tag);
+  }
+  return { [key]: sources };
 }
 
 /** `google.protobuf.Struct`. */

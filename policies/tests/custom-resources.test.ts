@@ -48,7 +48,6 @@ test.each([
   ["kyverno.io/v1:ClusterPolicy", { rules: [{ validate: { pattern: template } }] }],
   ["source.toolkit.fluxcd.io/v1:HelmRepository", {}],
   ["argoproj.io/v1alpha1:AppProject", {}],
-  ["helm.sh/v4:Chart", {}],
 ])("%s creates no pods", async (type, spec) => {
   expect(await verdicts([inShop(type, { spec })], { all: "mandatory" })).toEqual([]);
 });

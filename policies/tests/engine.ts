@@ -89,7 +89,14 @@ export class RunningPack {
 
   async analyzeStack(resources: readonly Resource[]): Promise<readonly Diagnostic[]> {
     const request = new proto.AnalyzeStackRequest();
-    request.setResourcesList(resources.map((resource) => describe(resource, new proto.AnalyzerResource())));
+    for (const resource of resources) {
+      const described = describe(resource, new proto.AnalyzerResource()).setParent(resource.parent?.urn ?? "");
+      for (const [key, sources] of Object.entries(resource.propertyDependencies ?? {})) {
+        const urns = new proto.AnalyzerPropertyDependencies().setUrnsList(sources.map(({ urn }) => urn));
+        described.getPropertydependenciesMap().set(key, urns);
+      }
+      request.addResources(described);
+    }
     return diagnostics(await call((done) => this.client.analyzeStack(request, done)));
   }
 

@@ -22,8 +22,10 @@ function stackOf(place: string, fields: Json): Resource[] {
       return [namespace("shop", fields)];
     case "annotations":
       return [inShop("apps/v1:Deployment", { metadata: { annotations: fields } })];
-    case "resource":
-      return [inShop(fields.type as string, fields)];
+    case "resource": {
+      const chart = inShop(fields.type as string, fields);
+      return [chart, { ...inShop("core/v1:Service", {}), parent: chart }];
+    }
     default:
       return [namespace("shop"), ...stackOf("pod", {}), inShop(place, fields)];
   }

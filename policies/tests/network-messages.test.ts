@@ -132,6 +132,7 @@ describe("the pack", () => {
         "advisory",
         containing("Namespace front was checked only in part. Unknown or encrypted values:\n  metadata.labels.team"),
       ],
+      ["advisory", containing("whether the other end allows what NetworkPolicy front/to-db allows")],
     ]);
   });
 

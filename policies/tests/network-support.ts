@@ -22,7 +22,12 @@ export function elsewhere(resources: readonly Resource[], settings: NetworkSetti
 export function runRules(resources: readonly Resource[], settings: NetworkSettings = {}) {
   const model = new NetworkModel(resources);
   const elsewhere = new Set<string>();
-  const context = { settings, elsewhere: (what: string) => void elsewhere.add(what) };
+  const undecided = new Set<string>();
+  const context = {
+    settings,
+    elsewhere: (what: string) => void elsewhere.add(what),
+    undecided: (what: string) => void undecided.add(what),
+  };
   noteUnreadPolicies(model, context.elsewhere);
   const all = networkRules.flatMap(({ id, find, fix: usual }) =>
     Array.from(find(model, context), ({ subject, message, details = [], fix = usual }) => ({
@@ -35,7 +40,7 @@ export function runRules(resources: readonly Resource[], settings: NetworkSettin
   const found = all.map(({ id, message }) => `${id}: ${message}`);
   const violations = all.map(({ id, subject }) => `${id} ${subject.urn}`);
   const fixes = all.map(({ id, fix }) => `${id}: ${fix}`);
-  return { found, violations, fixes, unknown: [...elsewhere], model };
+  return { found, violations, fixes, unknown: [...elsewhere], undecided: [...undecided], model };
 }
 
 /** The values reported as unknown, as `object: path`. */

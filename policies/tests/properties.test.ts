@@ -148,7 +148,8 @@ test("no object crashes the pack", () => {
         if (found !== undefined) evaluate(readPod(found), "restricted", Infinity);
       }
       const model = new NetworkModel([made, made]);
-      for (const { find } of networkRules) Array.from(find(model, { settings: {}, elsewhere: () => undefined }));
+      for (const { find } of networkRules)
+        Array.from(find(model, { settings: {}, elsewhere: () => undefined, undecided: () => undefined }));
     }),
     { numRuns: 1000 },
   );

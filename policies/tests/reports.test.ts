@@ -30,6 +30,7 @@ const analysisOf = (...findings: ReportedFinding[]): Analysis => ({
   narrowed: [],
   outdated: 0,
   repairedAt: [],
+  undeterminedAt: [],
   isPreview: false,
   repaired: [],
   unused: [],

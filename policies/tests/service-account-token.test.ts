@@ -112,8 +112,8 @@ const cases: readonly [
     [account("false")],
   ],
   [
-    "an unknown spec, which pod-security reports",
-    undefined,
+    "an unknown spec",
+    ["advisory", "Unknown or encrypted values:\n  spec\n"],
     [resource("kubernetes:core/v1:Pod", { spec: unknownObject })],
   ],
   [

@@ -40,7 +40,18 @@ function checkNamespace(objects: readonly KubernetesObject[], replicas: Replicas
     for (const { selectedBy } of certain) selectedBy.push(title(budget));
     const minimums = certain.length < selected.length ? [] : certain.map(({ object }) => replicas.minimumOf(object));
     const cause = causeOf(budget.value.get("spec"), minimums);
-    if (cause === undefined) continue;
+    if (cause === undefined) {
+      const limits = ["minAvailable", "maxUnavailable"].map((key) => budget.value.get("spec", key));
+      const unknown = limits.filter(({ isUnknown }) => isUnknown).map(({ path }) => path);
+      if (unknown.length > 0)
+        reporter.reportUndetermined(
+          budget,
+          `${title(budget)} may allow no eviction. It depends on:`,
+          unknown,
+          "advisory",
+        );
+      continue;
+    }
     reporter.report(budget, {
       ...blockedDrain,
       message: `${title(budget)} allows no eviction: ${cause}.`,

@@ -39,7 +39,7 @@ export function containerPolicy<T extends Settings>(
       configSchema: schemaOf(ownSettings),
       applies,
       validate: (object, reporter) => {
-        const pod = visiblePod(object);
+        const pod = visiblePod(object, reporter);
         if (pod === undefined) return;
         const { settings } = reporter;
         reportContainers(object, pod, (container) => problem(container, settings, pod.spec), {

@@ -1,3 +1,4 @@
+import type { Reporter } from "../crossguard/report.ts";
 import type { KubernetesObject } from "../kubernetes/objects.ts";
 import { containerName, containersOf, podTemplateOf, type ContainerList } from "../kubernetes/pods.ts";
 import { Notes, type Value } from "../kubernetes/value.ts";
@@ -20,19 +21,21 @@ export interface VisiblePod {
   readonly notes: Notes;
 }
 
-/** Undefined if the spec is missing or unknown as a whole; `pod-security` reports that once for all policies. */
-export function visiblePod(object: KubernetesObject): VisiblePod | undefined {
-  const spec = podTemplateOf(object)?.spec;
-  if (spec === undefined || spec.isUnknown || !spec.isObject() || spec.get("containers").isUnknown) return undefined;
+/** Undefined if the spec is missing or unknown. Reports an unknown spec or list of containers. */
+export function visiblePod(object: KubernetesObject, reporter: Reporter): VisiblePod | undefined {
+  const ofAllPolicies = new Notes();
+  const spec = podTemplateOf(object)?.spec.withNotes(ofAllPolicies);
+  const listed = spec?.isObject() ? containersOf(spec) : undefined;
+  reporter.reportUnknownOnce(object, ofAllPolicies);
+  if (spec === undefined || listed === undefined) return undefined;
   const notes = new Notes();
-  const containers = containersOf(spec)
-    .filter(({ list }) => list !== "ephemeralContainers")
-    .map(({ list, value }) => ({
-      list,
-      name: containerName(value),
-      image: value.get("image").textIfKnown(),
-      value: value.withNotes(notes),
-    }));
+  const all = listed.map(({ list, value }) => ({
+    list,
+    name: containerName(value),
+    image: value.get("image").textIfKnown(),
+    value: value.withNotes(notes),
+  }));
+  const containers = all.filter(({ list }) => list !== "ephemeralContainers");
   return { spec: spec.withNotes(notes), containers, notes };
 }
 

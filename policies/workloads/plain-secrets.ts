@@ -35,7 +35,7 @@ export function plainSecrets(shared: SharedExemptions): PackPolicy {
           reporter.reportNotes(object);
           return;
         }
-        const pod = visiblePod(object);
+        const pod = visiblePod(object, reporter);
         if (pod === undefined) return;
         for (const variable of pod.containers.flatMap(variablesOf)) validate(object, variable, reporter);
         reporter.reportUnknown(object, pod.notes);

@@ -39,7 +39,7 @@ function validate(object: KubernetesObject, minimum: Minimum, candidates: readon
   const count = replicas.integer() ?? 1;
   const labels = podTemplateOf(object)?.metadata.get("labels");
   const declaresOne = count < 2 && !replicas.isUnknown;
-  if (labels === undefined || (declaresOne && (minimum.count ?? 0) < 2)) return;
+  if (labels === undefined || (declaresOne && minimum.count !== undefined && minimum.count < 2)) return;
   const known = labels.strings();
   const isLabelUnknown = labels.hasUnknown;
   const fitting = candidates.filter(({ selector }) => selector !== undefined && selects(selector, known));
@@ -49,13 +49,14 @@ function validate(object: KubernetesObject, minimum: Minimum, candidates: readon
   if (object.namespace !== undefined && certain.length > 0) return;
   const unknowns = [
     ...(replicas.isUnknown ? [replicas.path] : []),
+    ...(declaresOne && minimum.count === undefined ? [`the minimum of ${minimum.autoscaler}`] : []),
     ...(isLabelUnknown && candidates.length > 0 ? [labels.path] : []),
     ...candidates.filter(({ isCertain }) => !isCertain).map((budget) => budget.title),
     ...(object.namespace === undefined && fitting.length > 0 ? ["metadata.namespace"] : []),
   ];
   if (unknowns.length > 0) {
     const message = `${title(object)} may have several replicas without a PodDisruptionBudget. It depends on:`;
-    if (!declaresOne) reporter.reportUndetermined(object, message, unknowns);
+    reporter.reportUndetermined(object, message, unknowns, declaresOne ? "advisory" : undefined);
     return;
   }
   const several = declaresOne ? `at least ${minimum.count} replicas (${minimum.autoscaler})` : `${count} replicas`;

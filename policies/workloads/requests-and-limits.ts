@@ -29,7 +29,7 @@ export function requestsAndLimits(shared: SharedExemptions): PackPolicy {
         const ranges = new LimitRanges(objects);
         for (const object of objects) {
           if (object.kind === "LimitRange") reporter.reportMalformed(object);
-          const pod = visiblePod(object);
+          const pod = visiblePod(object, reporter);
           if (pod !== undefined) validate(object, pod, ranges, reporter);
         }
       },

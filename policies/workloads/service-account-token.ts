@@ -19,7 +19,7 @@ export function serviceAccountToken(shared: SharedExemptions): PackPolicy {
         const accounts = new ServiceAccounts(objects);
         for (const object of objects) {
           if (object.kind === "ServiceAccount") reporter.reportMalformed(object);
-          const pod = visiblePod(object);
+          const pod = visiblePod(object, reporter);
           if (pod !== undefined) validate(object, pod, accounts, reporter);
         }
       },

@@ -21,7 +21,7 @@ export function userNamespace(shared: SharedExemptions): PackPolicy {
       configSchema: schemaOf({ required: { type: "boolean", description: "Default: false" } }),
       applies: createsPods,
       validate: (object, reporter) => {
-        const pod = reporter.settings.required ? visiblePod(object) : undefined;
+        const pod = reporter.settings.required ? visiblePod(object, reporter) : undefined;
         if (pod === undefined) return;
         const field = pod.spec.get("hostUsers");
         if (field.flag(false) !== false) {

@@ -18,7 +18,7 @@ export const apiServer: NetworkRule = {
     "allow egress with an ipBlock to the addresses and port that `kubectl get endpointslice kubernetes -n default` " +
     "shows, or set automountServiceAccountToken: false if the pods do not call the API server",
   level: "advisory",
-  *find(model, { elsewhere }) {
+  *find(model, { elsewhere, undecided }) {
     const bindings = bindingsByAccount(model);
     const accounts = new ServiceAccounts(model.read((group, kind) => group === "core" && kind === "ServiceAccount"));
     for (const workload of model.workloads) {
@@ -29,7 +29,9 @@ export const apiServer: NetworkRule = {
       const mounts =
         spec.get("automountServiceAccountToken").flag(false) ?? accounts.answer(namespace.name, account).mounts;
       if (mounts !== true && !projectsToken(spec)) continue;
-      if (allowed(model, workload, "egress", mayLeadToApiServer) !== "no") continue;
+      const reaches = allowed(model, workload, "egress", mayLeadToApiServer);
+      if (reaches === "maybe") undecided(`whether ${workload.title} can reach the API server`, namespace.name);
+      if (reaches !== "no") continue;
       if (namespace.object === undefined)
         elsewhere(`whether a NetworkPolicy lets ${workload.title} reach the API server`, namespace.name, "advisory");
       else {

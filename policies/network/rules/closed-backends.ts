@@ -33,11 +33,14 @@ function* closed(
   model: NetworkModel,
   subject: KubernetesObject,
   backends: readonly Backend[],
-  { elsewhere }: RuleContext,
+  { elsewhere, undecided }: RuleContext,
 ): Iterable<NetworkFinding> {
+  if (subject.notes.unknown.size > 0) undecided(`where ${title(subject)} points to`, subject.namespace);
   for (const [shown, { workload, port }] of new Map(backends.map((backend) => [showBackend(backend), backend]))) {
-    if (allowed(model, workload, "ingress", (rule) => opens(rule.ports, port)) !== "no") continue;
     const { name: namespace, object } = workload.namespace;
+    const isOpen = allowed(model, workload, "ingress", (rule) => opens(rule.ports, port));
+    if (isOpen === "maybe") undecided(`whether ${shown} admits any client`, namespace);
+    if (isOpen !== "no") continue;
     if (object === undefined)
       elsewhere(`whether a NetworkPolicy opens ${shown} for ${title(subject)}`, namespace, "advisory");
     else {

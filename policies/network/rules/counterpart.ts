@@ -14,18 +14,19 @@ import {
   type RuleContext,
 } from "../rule.ts";
 import { mayBeServicePort, servicePortMistakes } from "../services.ts";
-import { allOf, anyOf, type Verdict } from "../verdict.ts";
+import { showRule } from "../show.ts";
+import { allOf, anyOf, byVerdict, type Verdict } from "../verdict.ts";
 
 export const counterpart: NetworkRule = {
   id: "counterpart",
   why: "A connection needs egress at the client and ingress at the server; if only one end allows it, it hangs.",
   fix: "add the missing rule at the other end, for the same pods and pod port, or remove this rule",
-  *find(model, { elsewhere }) {
+  *find(model, { elsewhere, undecided }) {
     const budget = new ComparisonBudget();
     for (const policy of model.policies) {
-      if (policy.namespace === undefined || model.hasOtherPolicies(model.namespace(policy.namespace))) continue;
+      if (policy.namespace === undefined) continue;
       for (const applied of appliedRules(policy)) {
-        yield* oneSided({ model, budget, elsewhere }, applied);
+        yield* oneSided({ model, budget, elsewhere, undecided }, applied);
         if (!budget.isSpent) continue;
         elsewhere(
           `whether both ends allow the remaining connections: this takes more than ${maxComparisons} comparisons`,
@@ -53,20 +54,21 @@ class ComparisonBudget {
   }
 }
 
-interface Search extends Pick<RuleContext, "elsewhere"> {
+interface Search extends Pick<RuleContext, "elsewhere" | "undecided"> {
   readonly model: NetworkModel;
   readonly budget: ComparisonBudget;
 }
 
-/** A connection that one end allows and the other does not. */
+/** A connection that one end allows and the other does not, or may not. */
 interface Refused {
   readonly near: Endpoint;
   readonly far: Endpoint;
   readonly port: PortRule | undefined;
+  readonly isCertain: boolean;
 }
 
 function* oneSided(search: Search, { policy, direction, rule }: AppliedRule): Iterable<NetworkFinding> {
-  const { model, budget, elsewhere } = search;
+  const { model, budget, elsewhere, undecided } = search;
   const nearEnds = nearEndsOf(model, policy);
   if (nearEnds.length === 0) return;
   for (const peer of (rule.peers ?? []).filter(isPods)) {
@@ -76,7 +78,12 @@ function* oneSided(search: Search, { policy, direction, rule }: AppliedRule): It
     for (const port of rule.ports ?? [undefined]) {
       if (budget.isSpent) return;
       if (port?.isIncomplete) continue;
-      const refused = refusedBy(search, nearEnds, farEnds, direction, port);
+      const doubtful = refusedBy(search, nearEnds, farEnds, direction, port);
+      const refused = doubtful.filter(({ isCertain }) => isCertain);
+      if (refused.length < doubtful.length) {
+        const allows = showRule({ policy, direction, rule: { ...rule, peers: [peer], ports: port && [port] } });
+        undecided(`whether the other end allows what ${title(policy.object)} allows: ${allows}`, policy.namespace);
+      }
       const known = refused.filter(({ far }) => far.namespace.object !== undefined);
       if (known.length > 0) yield describe(policy, direction, peer, known);
       for (const { far } of refused) {
@@ -145,9 +152,12 @@ function refusedBy(
     search.budget.spend(certain.length);
     const others = certain.length > 1 || isIncomplete ? certain.filter((far) => far !== near) : certain;
     const servers = others.filter((far) => listens(direction === "egress" ? far : near, port));
-    const refusing = servers.filter((far) => farEndAllows(search, near, far, direction, port) === "no");
-    if (onePodSuffices && (isIncomplete || refusing.length < servers.length)) continue;
-    refused.push(...refusing.map((far) => ({ near, far, port })));
+    const { yes, no, maybe } = byVerdict(servers, (far) => farEndAllows(search, near, far, direction, port));
+    if (onePodSuffices && yes.length > 0) continue;
+    const mayHaveOther = onePodSuffices && (isIncomplete || maybe.length > 0);
+    const isCertain = !mayHaveOther && !search.model.hasOtherPolicies(near.namespace);
+    refused.push(...no.map((far) => ({ near, far, port, isCertain })));
+    refused.push(...maybe.map((far) => ({ near, far, port, isCertain: false })));
   }
   return refused;
 }

@@ -4,17 +4,19 @@ import type { Namespace } from "../endpoints.ts";
 import type { NetworkModel } from "../model.ts";
 import { directions, type Direction, type NetworkPolicy } from "../objects.ts";
 import type { NetworkRule } from "../rule.ts";
-import { allOf, anyOf, verdict, type Verdict } from "../verdict.ts";
+import { allOf, anyOf, byVerdict, verdict, type Verdict } from "../verdict.ts";
 
 export const defaultDeny: NetworkRule = {
   id: "default-deny",
   why: "Without it, a pod that no policy selects is open to the whole cluster.",
-  fix: "add a NetworkPolicy with podSelector: {}, policyTypes: [Ingress, Egress] and no rules except DNS egress",
-  *find(model, { settings, elsewhere }) {
+  fix: "add a NetworkPolicy with podSelector: {}, policyTypes: [Ingress, Egress] and no rules except DNS egress, and allow each connection that the pods need",
+  *find(model, { settings, elsewhere, undecided }) {
     const dns = dnsServerOf(settings);
     for (const namespace of model.namespaces.values()) {
       if (namespace.workloads.length === 0) continue;
-      const missing = directions.filter((direction) => isDenied(model, namespace, direction, dns) === "no");
+      const { no: missing, maybe } = byVerdict(directions, (direction) => isDenied(model, namespace, direction, dns));
+      for (const direction of maybe)
+        undecided(`whether namespace ${namespace.name} denies ${direction} by default`, namespace.name);
       if (missing.length === 0) continue;
       const denies = `denies ${missing.join(" and ")} by default`;
       if (namespace.object === undefined)
@@ -34,11 +36,12 @@ export const isolation: NetworkRule = {
   id: "isolation",
   why: "If no policy selects a pod for a direction, Kubernetes allows all its connections in that direction.",
   fix: "add a default-deny NetworkPolicy to the namespace, or a policy that selects these pods",
-  *find(model, { elsewhere }) {
+  *find(model, { elsewhere, undecided }) {
     for (const workload of model.workloads) {
       const { namespace, subject, title: name, hostNetwork } = workload;
       if (hostNetwork !== "no") continue;
-      const open = directions.filter((direction) => isolated(model, workload, direction) === "no");
+      const { no: open, maybe } = byVerdict(directions, (direction) => isolated(model, workload, direction));
+      for (const direction of maybe) undecided(`whether ${name} is isolated for ${direction}`, namespace.name);
       if (open.length === 0) continue;
       const direction = open.join(" and ");
       const message = `${name} is open for ${direction}: no NetworkPolicy of its namespace selects its pods for this.`;

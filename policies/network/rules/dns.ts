@@ -9,19 +9,23 @@ import { covers, opens, type ContainerPort } from "../ports.ts";
 import { appliedRules, type NetworkRule, type NetworkSettings } from "../rule.ts";
 import { selectsAll } from "../selector.ts";
 import { showRule } from "../show.ts";
-import { allOf, anyOf } from "../verdict.ts";
+import { allOf, anyOf, byVerdict } from "../verdict.ts";
 
 export const dns: NetworkRule = {
   id: "dns",
   why: "Pods connect by name. Without DNS over UDP, and over TCP for long answers, their connections fail.",
   fix: fixFor({}),
-  *find(model, { settings, elsewhere }) {
+  *find(model, { settings, elsewhere, undecided }) {
     const server = dnsServerOf(settings, model.namespaces);
     const fix = fixFor(settings);
     for (const workload of model.workloads) {
       if (!needsDns(model, workload, server)) continue;
-      const missing = server.ports.declared.filter((port) => mayQueryDns(model, workload, port, server) === "no");
-      if (missing.length === 0 || !workload.dnsPolicy?.startsWith("ClusterFirst")) continue;
+      const { no: missing, maybe } = byVerdict(server.ports.declared, (port) =>
+        mayQueryDns(model, workload, port, server),
+      );
+      if (missing.length + maybe.length === 0 || !workload.dnsPolicy?.startsWith("ClusterFirst")) continue;
+      if (maybe.length > 0) undecided(`whether ${workload.title} can query DNS`, workload.namespace.name);
+      if (missing.length === 0) continue;
       const values = missing.map(({ protocol, port }) => `${protocol} ${port}`);
       const what = values.join(" and ");
       const message =

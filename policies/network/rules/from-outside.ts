@@ -6,7 +6,7 @@ import type { NetworkModel } from "../model.ts";
 import { opens, showPort, type ContainerPort } from "../ports.ts";
 import type { NetworkFinding, NetworkRule, RuleContext } from "../rule.ts";
 import type { Service, ServicePort } from "../service.ts";
-import { allOf, type Verdict } from "../verdict.ts";
+import { allOf, anyOf, type Verdict } from "../verdict.ts";
 import type { Webhook } from "../webhooks.ts";
 
 export const exposedService: NetworkRule = {
@@ -15,11 +15,11 @@ export const exposedService: NetworkRule = {
   fix:
     "allow ingress on that pod port from the client addresses with an ipBlock (for everyone, add the port to the " +
     "setting allowedExternalPorts), or use a Service of type ClusterIP",
-  *find(model, { elsewhere }) {
+  *find(model, { elsewhere, undecided }) {
     for (const service of [...model.namespaces.values()].flatMap(({ services }) => services)) {
       if (service.isExposed !== "yes" || service.object.namespace === undefined) continue;
       for (const port of service.ports) {
-        const closed = closedTo(model, service, port);
+        const closed = closedTo(model, service, port, undecided);
         if (closed === undefined) continue;
         const exposed = `${title(service.object)} exposes ${closed} outside the cluster`;
         if (model.namespace(service.object.namespace).object === undefined)
@@ -37,15 +37,15 @@ export const webhook: NetworkRule = {
   id: "webhook",
   why: "The API server is not a pod. If it cannot reach the Service, requests that need it fail or go unchecked.",
   fix: "allow ingress on that pod port from the addresses of the API server with an ipBlock",
-  *find(model, { elsewhere }) {
-    for (const called of model.webhooks) yield* unreachable(model, called, elsewhere);
+  *find(model, context) {
+    for (const called of model.webhooks) yield* unreachable(model, called, context);
   },
 };
 
 function* unreachable(
   model: NetworkModel,
   called: Webhook,
-  elsewhere: RuleContext["elsewhere"],
+  { elsewhere, undecided }: RuleContext,
 ): Iterable<NetworkFinding> {
   const { object, path, namespace: at, service: name, port: number } = called;
   if (at === undefined || name === undefined || number === undefined) return;
@@ -67,7 +67,7 @@ function* unreachable(
     yield { ...finding, message, fix: "name a port of the Service" };
     return;
   }
-  const closed = closedTo(model, service, port);
+  const closed = closedTo(model, service, port, undecided);
   if (closed === undefined) return;
   const message =
     `${what} makes the API server call ${title(service.object)}, ` +
@@ -76,15 +76,27 @@ function* unreachable(
 }
 
 /** The pods behind a port of a Service, if all of them are certainly closed to clients that are not pods. */
-function closedTo(model: NetworkModel, { selector, object }: Service, port: ServicePort): string | undefined {
+function closedTo(
+  model: NetworkModel,
+  { selector, object }: Service,
+  port: ServicePort,
+  undecided: RuleContext["undecided"],
+): string | undefined {
   const namespace = model.namespace(object.namespace);
   if (selector === undefined) return undefined;
   const { certain, possible, onNode } = model.select(namespace, selector);
-  const isWhole = possible.length + onNode.length === 0 && model.otherPodsOf(namespace).length === 0;
-  if (certain.length === 0 || !isWhole) return undefined;
+  const isWhole = possible.length === 0 && model.otherPodsOf(namespace).length === 0;
   const targets = certain.map((workload) => ({ workload, target: targetOf(workload, port) }));
-  const isClosed = targets.every(({ workload, target }) => target && isOpenToOutside(model, workload, target) === "no");
-  if (!isClosed) return undefined;
+  const isOpen = anyOf([
+    ...targets.map(({ workload, target }) => (target ? isOpenToOutside(model, workload, target) : "maybe")),
+    onNode.length > 0 ? "yes" : isWhole ? "no" : "maybe",
+  ]);
+  if (isOpen === "maybe")
+    undecided(
+      `whether clients that are not pods can reach ${title(object)} on ${port.protocol} ${port.port}`,
+      object.namespace,
+    );
+  if (isOpen !== "no" || certain.length === 0) return undefined;
   const shown = targets.map(({ workload, target }) => {
     return target && `${workload.title} on ${showPort({ ...target, endPort: undefined })}`;
   });

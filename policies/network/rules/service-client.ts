@@ -8,21 +8,23 @@ import { directions, type Direction } from "../objects.ts";
 import { opens } from "../ports.ts";
 import type { NetworkRule } from "../rule.ts";
 import type { Service } from "../service.ts";
-import { allOf, anyOf } from "../verdict.ts";
+import { allOf, anyOf, byVerdict, type Verdict } from "../verdict.ts";
 
 export const serviceClient: NetworkRule = {
   id: "service-client",
   why: "If the pods connect to that address, the connection hangs.",
   fix: "allow egress at the client and ingress at the server on that pod port, or remove the variable",
   level: "advisory",
-  *find(model, { elsewhere }) {
+  *find(model, { elsewhere, undecided }) {
     for (const client of model.workloads) {
       if (client.hostNetwork !== "no") continue;
       const connections = new Map([...connectionsOf(model, client)].map((each) => [showBackend(each.server), each]));
       for (const [shown, { variable, service, server }] of connections) {
         // Servers are often told their own address, to advertise it.
         if (server.workload.subject === client.subject) continue;
-        const denied = directions.filter((direction) => isDenied(model, client, server, direction));
+        const { no: denied, maybe } = byVerdict(directions, (direction) => isAllowed(model, client, server, direction));
+        if (denied.length === 0 && maybe.length > 0)
+          undecided(`whether ${client.title} can reach ${shown}`, client.namespace.name);
         if (denied.length === 0) continue;
         if (
           denied.every(
@@ -71,10 +73,9 @@ function* connectionsOf(model: NetworkModel, { spec, namespace: own }: Workload)
   }
 }
 
-function isDenied(model: NetworkModel, client: Workload, server: Backend, direction: Direction): boolean {
+function isAllowed(model: NetworkModel, client: Workload, server: Backend, direction: Direction): Verdict {
   const [near, far] = direction === "egress" ? [client, server.workload] : [server.workload, client];
-  const verdict = allowed(model, near, direction, ({ peers, ports }, policy) =>
+  return allowed(model, near, direction, ({ peers, ports }, policy) =>
     allOf([opens(ports, server.port), anyOf(peers?.map((peer) => model.matchesPeer(peer, policy, far)) ?? ["yes"])]),
   );
-  return verdict === "no";
 }

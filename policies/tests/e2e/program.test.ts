@@ -20,7 +20,11 @@ const program = `
     const ingress = [{ from: [{ ipBlock: { cidr: pulumi.secret("203.0.113.77/32") } }] }];
     new networking.NetworkPolicy("office", { metadata: { namespace: "shop" }, spec: { podSelector: {}, ingress } }, options);
   }
-  if (process.env.CHANGE === "error") throw new Error("broken program");`;
+  if (process.env.CHANGE === "error") throw new Error("broken program");
+  if (process.env.CHANGE === "exit") {
+    console.error("the region is missing");
+    process.exit(1);
+  }`;
 
 const pulumi = new Pulumi();
 const pack = join(__dirname, "../..");
@@ -101,9 +105,9 @@ test("the state's baseline holds in previews, and --preview shows and accepts a 
   });
 });
 
-test("a preview that fails is an error", async () => {
-  expect(await command(["--preview"], { CHANGE: "error" })).toMatchObject({
-    code: 2,
-    output: containing("broken program"),
-  });
+test.each([
+  ["error", "broken program"],
+  ["exit", "the region is missing"],
+])("a preview that ends with an %s fails, and shows why", async (CHANGE, cause) => {
+  expect(await command(["--preview"], { CHANGE })).toMatchObject({ code: 2, output: containing(cause) });
 });

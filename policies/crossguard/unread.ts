@@ -1,0 +1,33 @@
+import { providerName } from "../kubernetes/clusters.ts";
+import { objectsOf, titleOfResource, unreadableList, type KindFilter } from "../kubernetes/objects.ts";
+import type { PackPolicy } from "./policy.ts";
+import { Reporter } from "./report.ts";
+import type { SharedExemptions } from "./shared-exemptions.ts";
+
+const isUnreadableList: KindFilter = (group, kind) => group === unreadableList.group && kind === unreadableList.kind;
+
+/** Makes a policy also report the resources whose objects it cannot see, as any of them may violate it. */
+export function withUnread(policy: PackPolicy, shared: SharedExemptions): PackPolicy {
+  return {
+    ...policy,
+    isStackPolicy: policy.validateResource === undefined,
+    validateResource: (args, report) => {
+      policy.validateResource?.(args, report);
+      for (const list of objectsOf(args, isUnreadableList))
+        new Reporter(policy, args.getConfig(), shared, report).reportUnknownOnce(list, list.notes);
+    },
+    validateStack: (args, report) => {
+      policy.validateStack?.(args, report);
+      for (const resource of args.resources) {
+        if (!resource.isUnread) continue;
+        const { type, name, urn, provider } = resource;
+        const kind = type.slice(type.lastIndexOf(":") + 1);
+        new Reporter(policy, args.getConfig(), shared, report).reportUndeterminedOnce(
+          { kind, name, urn, namespace: undefined, provider: provider && providerName(provider.name) },
+          `${titleOfResource(resource)} was not checked:`,
+          ["it shows no objects, as happens in a preview while its inputs or its provider's settings are unknown"],
+        );
+      }
+    },
+  };
+}

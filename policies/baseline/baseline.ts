@@ -69,7 +69,11 @@ export class Baseline {
       return "The baseline accepts this only for another provider.";
     if (digest !== undefined)
       return "It has changed since the baseline. Review the change, then accept it with bana-policies --preview --baseline.";
-    if (alike.some((entry) => entry.container === container && entry.readOnly))
+    const own = alike.filter((entry) => entry.container === container);
+    const regained = new Set(own.flatMap((entry) => identity.regainedSince(entry)));
+    if (regained.size > 0)
+      return `The baseline accepts this only while container "${container}" drops ${[...regained].join(", ")}.`;
+    if (own.some(({ readOnly }) => readOnly))
       return `The baseline accepts only a read-only mount in container "${container}".`;
     return container && `The baseline does not accept this for container "${container}".`;
   }

@@ -15,6 +15,8 @@ export interface BaselineEntry {
   readonly value?: string;
   /** The container mounts the volume read-only. */
   readonly readOnly?: boolean;
+  /** The capabilities that the container must go on dropping. Entries before version 0.6 have none. */
+  readonly dropped?: readonly string[];
   /** Of the content that the pack cannot check, without its secrets. */
   readonly digest?: string;
   /** Tells apart clusters. Entries of version 0.4 have none, and accept any provider, digest, count and heir of a pod's value. */
@@ -33,6 +35,7 @@ const properties = {
   container: text,
   value: text,
   readOnly: { type: "boolean" as const },
+  dropped: { type: "array" as const, items: text },
   digest: text,
   provider: text,
 };

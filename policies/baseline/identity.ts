@@ -54,6 +54,7 @@ export class Identity {
     this.objectKeys = [...new Set(namespace)].flatMap((at) =>
       [...new Set([...name, subject.name])].map((each) => objectKeyOf({ namespace: at, kind, name: each })),
     );
+    const dropped = occurrence.dropped?.filter((capability) => withoutSecrets(capability) === capability);
     this.entry = {
       namespace: namespace[2],
       kind,
@@ -63,6 +64,7 @@ export class Identity {
       container: this.container[2],
       value: this.value[2],
       readOnly: part.readOnly,
+      dropped: dropped?.length ? dropped : undefined,
       digest: part.unchecked === undefined ? undefined : digestOf(part.unchecked, names),
       provider: this.providers[0],
     };
@@ -90,6 +92,11 @@ export class Identity {
     return mayBeHidden && fits(value, this.value);
   }
 
+  /** The capabilities that an entry has as dropped, and that the container now gets. */
+  regainedSince({ dropped = [] }: BaselineEntry): readonly string[] {
+    return dropped.filter((capability) => this.occurrence.grants?.(capability));
+  }
+
   /** What tells it apart from the other violations that an entry accepts, to count them. It has secrets. */
   instanceOf(entry: BaselineEntry): string {
     const { urn, cluster = {}, name, template } = this.subject;
@@ -104,7 +111,7 @@ export class Identity {
     if (entry.provider === undefined)
       return entry.template === this.subject.template?.spec.path && entry.container === container?.name;
     if (!this.providers.includes(entry.provider) || entry.digest !== this.entry.digest) return false;
-    if (!fits(entry.template, this.template)) return false;
+    if (!fits(entry.template, this.template) || this.regainedSince(entry).length > 0) return false;
     // A value of the pod that reaches no container allows less than one that reaches some.
     if (parts?.length === 0) return true;
     return fits(entry.container, this.container) && (!entry.readOnly || this.entry.readOnly === true);

@@ -43,6 +43,10 @@ export interface Occurrence {
   readonly parts?: readonly Part[];
   /** Whether its value allows no more than another violation of the same object and container. */
   readonly isWithin?: (accepted: Accepted, value: string) => boolean;
+  /** The capabilities that the container drops, if the violation gives it all others. */
+  readonly dropped?: readonly string[];
+  /** Whether the violation gives the container a capability, or any for `ALL`. */
+  readonly grants?: (capability: string) => boolean;
 }
 
 export interface Part {

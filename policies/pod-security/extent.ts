@@ -1,7 +1,8 @@
 /** How far a violation reaches, so that a baseline accepts less of it, but not more. */
-import type { Accepted, Part } from "../crossguard/exemption.ts";
+import type { Accepted, Occurrence, Part } from "../crossguard/exemption.ts";
+import { isApiWord } from "../kubernetes/vocabulary.ts";
 import { notSet, type Check } from "./check.ts";
-import { defaultCapabilities } from "./checks/capabilities-baseline.ts";
+import { capabilityName, defaultCapabilities } from "./checks/capabilities-baseline.ts";
 import type { FieldOccurrence } from "./occurrences.ts";
 import type { Pod, SecurityContext } from "./pod.ts";
 
@@ -10,6 +11,18 @@ export function withExtent(occurrence: FieldOccurrence, pod: Pod, check: Check):
     ...occurrence,
     parts: occurrence.container === undefined ? containersReached(occurrence, pod, check) : undefined,
     isWithin: (accepted) => allowsLess(occurrence, check, accepted),
+    ...(check.id.startsWith("capabilities_") && capabilitiesOf(occurrence)),
+  };
+}
+
+/** A missing `drop: [ALL]` and an `add: [ALL]` give all capabilities but the dropped ones; any other value gives itself. */
+function capabilitiesOf({ container, value }: FieldOccurrence): Pick<Occurrence, "dropped" | "grants"> {
+  if (value !== notSet && capabilityName(value) !== "ALL")
+    return { grants: (capability) => capability === "ALL" || capability === capabilityName(value) };
+  const listed = new Set(container?.securityContext.droppedCapabilities.map(capabilityName).filter(isApiWord));
+  return {
+    dropped: listed.has("ALL") ? ["ALL"] : [...listed].sort(),
+    grants: (capability) => !listed.has("ALL") && !listed.has(capability),
   };
 }
 

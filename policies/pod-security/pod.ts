@@ -65,3 +65,9 @@ export interface Volume {
   /** The sources that are set. If empty, the API server defaults the volume to an emptyDir before admission. */
   readonly sources: readonly string[];
 }
+
+/** Unless the pod's spec rules it out, a container runs as the user of its image, which may be root. */
+export function mayRunAsRoot({ securityContext: own }: Container, { securityContext: inherited }: Pod): boolean {
+  const user = own.runAsUser ?? inherited.runAsUser;
+  return user === undefined ? (own.runAsNonRoot ?? inherited.runAsNonRoot) !== true : user === 0;
+}

@@ -1,15 +1,16 @@
 import type { Resource } from "../kubernetes/objects.ts";
-import { adopted, blocking } from "./adopting.ts";
+import { adopted, blocking, records } from "./adopting.ts";
 import { containerWith, inShop, just, podWith } from "./checking.ts";
 import { secret } from "./engine.ts";
 import { app, denyAll, namespace, peer, policy, tcp, workload } from "./network-support.ts";
-import { resource, restrictedContainer, restrictedSpec, type Json } from "./support.ts";
+import { containing, resource, restrictedContainer, restrictedSpec, type Json } from "./support.ts";
 
 const strict = { all: "mandatory", "helm-release": { controls: { "unchecked-pods": "mandatory" } } } as const;
 const change = (before: Resource | Resource[], after: Resource | Resource[]) =>
   blocking([after].flat(), adopted([before].flat(), strict));
 
 const context = (fields: Json) => podWith({ containers: [containerWith(fields)] });
+const dropping = (...drop: string[]) => context({ capabilities: { drop } });
 const inheriting = (ofPod: Json, ...own: Json[]) =>
   podWith({
     securityContext: { ...restrictedSpec.securityContext, ...ofPod },
@@ -47,6 +48,14 @@ test.each([
     "one default capability stays",
     context({ capabilities: {} }),
     context({ capabilities: { drop: ["ALL"], add: ["CHOWN"] } }),
+  ],
+  ["a capability is dropped", dropping(), dropping("NET_RAW")],
+  ["one more capability is dropped", dropping("NET_RAW"), dropping("MKNOD", "NET_RAW")],
+  ["all capabilities are dropped in lower case", dropping("NET_RAW"), dropping("all")],
+  [
+    "a capability is dropped beside add: [ALL]",
+    context({ capabilities: { add: ["ALL"] } }),
+    context({ capabilities: { add: ["ALL"], drop: ["SYS_ADMIN"] } }),
   ],
   [
     "an SELinux option goes",
@@ -109,6 +118,7 @@ test.each([
   ["a release's generated name", release({ name: "it-0a1b2c3d" }), release({ name: "it-4e5f6a7b" })],
   ["a generated name in values", release({ values: { a: "db-0a1b2c3d" } }), release({ values: { a: "db-4e5f6a7b" } })],
   ["a chart's patch version", release({ chart: "https://a/b-1.2.0.tgz" }), release({ chart: "https://a/b-1.2.1.tgz" })],
+  ["the spelling of dropped capabilities", dropping("net_raw", "KILL"), dropping("CAP_KILL", "NET_RAW")],
   ["the order of pod templates", tasks("a", "b"), tasks("b", "a")],
   ["the order of unchecked items", workflow([step(true), step(false, "b")]), workflow([step(false, "b"), step(true)])],
 ])("a baseline holds after a change of %s", (_, before, after) => {
@@ -125,6 +135,8 @@ test.each([
     context({ capabilities: {} }),
     context({ capabilities: { drop: ["ALL"], add: ["SYS_ADMIN"] } }),
   ],
+  ["capabilities_restricted", dropping("NET_RAW"), context({ capabilities: { drop: ["ALL"], add: ["NET_RAW"] } })],
+  ["capabilities_restricted", dropping("all"), context({ capabilities: { drop: ["ALL"], add: ["CHOWN"] } })],
   ["allow-all", rule({}), policy("shop", "in", { egress: [{}] })],
   ["plain-secrets", settings("a-7g2k9bt5cf"), [settings("a-7g2k9bt5cf"), settings("a-m4h8d6c2tb")]],
   ["plain-secrets", settings("a-production"), settings("a-playground")],
@@ -147,4 +159,20 @@ test.each([
   const earlier = adopted(stack, just("probes"));
   expect(blocking(stack, earlier)).toEqual([]);
   expect(blocking(stack, just("probes", {}, { ...earlier.exemptions, ...exemptions }))).toEqual(["probes"]);
+});
+
+test("an entry of version 0.5 accepts any dropped capabilities, until it is narrowed", () => {
+  const object = { namespace: "shop", kind: "Pod", name: "web", provider: "default" };
+  const entry = { ...object, control: "capabilities_restricted", container: "app", value: "not set" };
+  const withEntry = (stored: Json) => just("pod-security", {}, { baseline: [stored] });
+  for (const pod of [dropping(), dropping("NET_RAW")]) expect(blocking([pod], withEntry(entry))).toEqual([]);
+  const narrowed = { ...entry, dropped: ["NET_RAW"] };
+  expect(records([dropping("NET_RAW")], withEntry(entry))).toMatchObject([{ outdated: 1, narrowed: [narrowed] }]);
+  expect(records([dropping()], withEntry(narrowed))[0]).toMatchObject({
+    remarks: ['The baseline accepts this only while container "app" drops NET_RAW.'],
+  });
+});
+
+test("the fix names the spelling that Pod Security ignores", () => {
+  expect(records([dropping("all")], just("pod-security"))[0]).toMatchObject({ fix: containing('not "all"') });
 });

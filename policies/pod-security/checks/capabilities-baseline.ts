@@ -16,6 +16,11 @@ export const defaultCapabilities = new Set([
   "SYS_CHROOT",
 ]);
 
+/** Container runtimes accept more spellings of a capability than Pod Security does. */
+export function capabilityName(written: string): string {
+  return written.toUpperCase().replace(/^CAP_/, "");
+}
+
 const onlyDefaultCapabilities: Rule = (pod) => {
   const containers = pod.containers.filter(({ securityContext }) => forbidden(securityContext).length > 0);
   if (containers.length === 0) return undefined;

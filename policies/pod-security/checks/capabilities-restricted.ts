@@ -1,5 +1,6 @@
 import { distinct, exceptOnWindows, named, notSet, quoted, show, type Check, type Rule } from "../check.ts";
-import type { Container } from "../pod.ts";
+import { mayRunAsRoot, type Container, type Pod } from "../pod.ts";
+import { capabilityName } from "./capabilities-baseline.ts";
 
 const dropAllAddAlmostNone: Rule = (pod) => {
   const keeping = pod.containers.filter(({ securityContext }) => !securityContext.droppedCapabilities.includes("ALL"));
@@ -17,6 +18,7 @@ const dropAllAddAlmostNone: Rule = (pod) => {
   return {
     reason: "unrestricted capabilities",
     detail: details.join("; "),
+    fix: fixFor(keeping, pod),
     fields: [
       ...keeping.map(({ path, securityContext: { droppedCapabilities } }) => ({
         path: `${path}.securityContext.capabilities.drop`,
@@ -33,6 +35,18 @@ const dropAllAddAlmostNone: Rule = (pod) => {
   };
 };
 
+const fix = 'set securityContext.capabilities.drop: ["ALL"] on every container, and add at most NET_BIND_SERVICE';
+
+function fixFor(keeping: readonly Container[], pod: Pod): string {
+  const dropped = keeping.flatMap(({ securityContext }) => securityContext.droppedCapabilities);
+  const hints = [
+    dropped.map(capabilityName).includes("ALL") && 'Pod Security knows only the spelling "ALL", not "all"',
+    keeping.some((container) => mayRunAsRoot(container, pod)) &&
+      "A container that stays root may need some, such as CHOWN: add those back and exempt them",
+  ];
+  return [fix, ...hints.filter((hint) => hint !== false)].join(". ");
+}
+
 function forbidden({ securityContext }: Container): readonly string[] {
   return securityContext.addedCapabilities.filter((capability) => capability !== "NET_BIND_SERVICE");
 }
@@ -41,7 +55,7 @@ export const capabilitiesRestricted: Check = {
   id: "capabilities_restricted",
   level: "restricted",
   why: "Few servers need a capability, and each one helps an attacker to escape from the container.",
-  fix: 'set securityContext.capabilities.drop: ["ALL"] on every container, and add at most NET_BIND_SERVICE',
+  fix,
   versions: { "v1.22": dropAllAddAlmostNone, "v1.25": exceptOnWindows(dropAllAddAlmostNone) },
   overrides: ["capabilities_baseline"],
 };

@@ -15,7 +15,7 @@ import { withExtent } from "./extent.ts";
 import { narrowed, occurrencesOf } from "./occurrences.ts";
 import type { Pod } from "./pod.ts";
 import { readPod } from "./read-pod.ts";
-import { remediation } from "./remediate.ts";
+import { Remediations } from "./remediations.ts";
 import { standardOf, variesByNamespace, type PodSecuritySettings } from "./standard.ts";
 import { showVersion } from "./version.ts";
 
@@ -42,6 +42,7 @@ const facts: PolicyFacts = {
  * workload whose template violates it, and the workload then never gets a pod.
  */
 export function podSecurity(shared: SharedExemptions): PackPolicy {
+  const remediations = new Remediations();
   const policy = resourcePolicy<PodSecuritySettings>(
     {
       ...facts,
@@ -55,12 +56,29 @@ export function podSecurity(shared: SharedExemptions): PackPolicy {
       remediationSteps: "Each violation ends with its fix. The enforcement level remediate applies the safe fixes.",
       url: "https://kubernetes.io/docs/concepts/security/pod-security-standards/",
       applies: createsPods,
-      validate: (object, reporter) => validate(object, reporter),
+      validate: (object, reporter) => {
+        validate(object, reporter);
+        remediations.forgetUnlessApplied(object, reporter);
+      },
     },
     shared,
   );
-  const { validateStack } = stackPolicy({ ...facts, validate: checkAdmission }, shared);
-  return { ...policy, validateStack, remediateResource: remediation(facts, shared) };
+  const { validateStack } = stackPolicy<PodSecuritySettings>(
+    {
+      ...facts,
+      validate: (objects, reporter) => {
+        checkAdmission(objects, reporter);
+        for (const object of objects) reportLost(object, remediations.lostControls(object, reporter), reporter);
+      },
+    },
+    shared,
+  );
+  return {
+    ...policy,
+    validateStack,
+    remediateResource: (args) =>
+      remediations.apply(args, new Reporter(facts, args.getConfig(), shared, () => undefined)),
+  };
 }
 
 function validate(object: KubernetesObject, reporter: Reporter<PodSecuritySettings>): void {
@@ -69,30 +87,55 @@ function validate(object: KubernetesObject, reporter: Reporter<PodSecuritySettin
   const template = active.length === 0 ? undefined : podTemplateOf(object);
   if (template !== undefined) {
     const pod = readPod(template);
-    const standard = `${level}:${showVersion(minor)}`;
-    const report = (of: Pod, { check, rule }: ActiveCheck, adapt = (finding: Finding) => finding) => {
-      const whole = rule(of);
-      if (whole === undefined) return;
-      const all = occurrencesOf(of, rule).map((each) => withExtent(each, of, check));
-      reporter.reportEach(object, all, (some) =>
-        adapt(describe(object, standard, some === all ? whole : narrowed(whole, of, rule, some), check)),
-      );
-    };
-    for (const check of active) report(pod, check);
+    report(object, pod, active, reporter);
     // Containers without an image only adjust those of an operator; `unchecked-pods` names such a template.
     if (object.partial || (template.spec.isPartial && pod.containers.every(({ image }) => image))) {
-      const complete = readComplete(template);
       const unless = `Unless ${object.partial ? "the patched object" : "its controller"} sets otherwise`;
-      for (const check of active.filter(({ rule }) => rule(pod) === undefined))
-        report(complete, check, (found) => ({
-          ...found,
-          message: `${unless}: ${found.message}`,
-          level: reporter.unknownLevel,
-        }));
+      const passed = active.filter(({ rule }) => rule(pod) === undefined);
+      report(object, readComplete(template), passed, reporter, (found) => ({
+        ...found,
+        message: `${unless}: ${found.message}`,
+        level: reporter.unknownLevel,
+      }));
     }
   }
   if (object.namespace === undefined && variesByNamespace(reporter.settings)) noteUnknownNamespace(object);
   reporter.reportNotes(object);
+}
+
+function reportLost(
+  object: KubernetesObject,
+  controls: readonly string[],
+  reporter: Reporter<PodSecuritySettings>,
+): void {
+  const template = controls.length === 0 ? undefined : podTemplateOf(object);
+  if (template === undefined) return;
+  const { level, minor } = standardOf(reporter.settings, object.namespace);
+  const lost = activeChecks(level, minor).filter(({ check }) => controls.includes(check.id));
+  report(object, readPod(template), lost, reporter, (found) => ({
+    ...found,
+    message: `Pulumi drops the remediation of an object that it replaces: ${found.message}`,
+    fix: `in the program, ${found.fix}`,
+  }));
+}
+
+function report(
+  object: KubernetesObject,
+  pod: Pod,
+  active: readonly ActiveCheck[],
+  reporter: Reporter<PodSecuritySettings>,
+  adapt = (finding: Finding) => finding,
+): void {
+  for (const { check, rule } of active) {
+    const whole = rule(pod);
+    if (whole === undefined) continue;
+    const { level, minor } = standardOf(reporter.settings, object.namespace);
+    const standard = `${level}:${showVersion(minor)}`;
+    const all = occurrencesOf(pod, rule).map((each) => withExtent(each, pod, check));
+    reporter.reportEach(object, all, (some) =>
+      adapt(describe(object, standard, some === all ? whole : narrowed(whole, pod, rule, some), check)),
+    );
+  }
 }
 
 /** The pod that a partial template gives if nothing sets the fields that it omits. */

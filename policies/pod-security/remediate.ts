@@ -1,103 +1,106 @@
-import type { PackPolicy } from "../crossguard/policy.ts";
-import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
-import { Reporter, type PolicyFacts } from "../crossguard/report.ts";
-import { checkedObjectsOf } from "../kubernetes/custom-pods.ts";
+import type { Reporter } from "../crossguard/report.ts";
 import type { KubernetesObject } from "../kubernetes/objects.ts";
-import { containerName, containersOf, podTemplateOf } from "../kubernetes/pods.ts";
+import { containersOf, podTemplateOf } from "../kubernetes/pods.ts";
 import type { Value } from "../kubernetes/value.ts";
 import { notSet } from "./check.ts";
 import { activeChecks } from "./evaluate.ts";
+import { mayRunAsRoot, type Container } from "./pod.ts";
+import { readPod } from "./read-pod.ts";
 import { standardOf, type PodSecuritySettings } from "./standard.ts";
 
-/** Whether a missing field of this container would block the update. */
-type IsRequired = (control: string, container: Value) => boolean;
+/** A missing field, and the value that satisfies a control. */
+export interface Remedy {
+  readonly control: string;
+  readonly holder: Value;
+  readonly key: string;
+  readonly value: unknown;
+}
+
+interface Target {
+  /** The container's `securityContext`. */
+  readonly context: Value;
+  readonly mayBeRoot: boolean;
+  /** Whether a missing field of this control would block the update. */
+  readonly requires: (control: string) => boolean;
+}
 
 /**
- * Sets missing fields that are safe to set: a seccomp profile, no privilege escalation, dropped capabilities, and
- * runAsNonRoot where a non-root user is set. Keeps existing values, whose violations are reported. Idempotent.
+ * The missing fields that are safe to set: a seccomp profile, no privilege escalation, dropped capabilities, and
+ * runAsNonRoot where a non-root user is set. Existing values stay, and their violations are reported.
  */
-export function remediation(facts: PolicyFacts, shared: SharedExemptions): PackPolicy["remediateResource"] {
-  return (args) => {
-    const reporter = new Reporter<PodSecuritySettings>(facts, args.getConfig(), shared, () => undefined);
-    let changed = false;
-    for (const object of checkedObjectsOf(args)) {
-      const { level, minor } = standardOf(reporter.settings, object.namespace);
-      const active = new Set(activeChecks(level, minor).map(({ check }) => check.id));
-      const isRequired: IsRequired = (control, value) => {
-        if (!active.has(control) || (reporter.levelOf(object, { control }) ?? "mandatory") !== "mandatory")
-          return false;
-        const container = { name: containerName(value), image: value.get("image").textIfKnown() };
-        return !reporter.isExempt(object, control, { container, value: notSet });
-      };
-      changed = remediateObject(object, isRequired) || changed;
-    }
-    return changed ? (args.props as object) : undefined;
-  };
+export function remediesFor(object: KubernetesObject, reporter: Reporter<PodSecuritySettings>): readonly Remedy[] {
+  const template = podTemplateOf(object);
+  if (template === undefined) return [];
+  const { spec } = template;
+  if (spec.isPartial || !spec.isObject() || spec.get("os", "name").isUnknown) return [];
+  const { level, minor } = standardOf(reporter.settings, object.namespace);
+  const blocking = activeChecks(level, minor)
+    .map(({ check }) => check.id)
+    .filter((control) => (reporter.levelOf(object, { control }) ?? "mandatory") === "mandatory");
+  const pod = readPod(template);
+  const targets = containersOf(spec).map(({ value }, index): Target => {
+    const container = pod.containers[index] as Container;
+    return {
+      context: value.get("securityContext"),
+      mayBeRoot: mayRunAsRoot(container, pod),
+      requires: (control) =>
+        blocking.includes(control) && !reporter.isExempt(object, control, { container, value: notSet }),
+    };
+  });
+  const ofPod = spec.get("securityContext");
+  const onLinux = pod.os === "windows" ? [] : [...seccompProfile(ofPod, targets), ...targets.flatMap(fewerPrivileges)];
+  return [...onLinux, ...runAsNonRoot(ofPod, targets)];
 }
 
-function remediateObject(object: KubernetesObject, isRequired: IsRequired): boolean {
-  const spec = podTemplateOf(object)?.spec;
-  if (spec === undefined || spec.isPartial || spec.isUnknown || !spec.isObject()) return false;
-  const os = spec.get("os", "name");
-  if (os.isUnknown) return false;
-  const isLinux = os.text() !== "windows";
-  const containers = containersOf(spec).map(({ value }) => value);
-  let changed = false;
-  if (isLinux) changed = setSeccompProfile(spec, containers, isRequired) || changed;
-  const users = containers.map((container) => container.get("securityContext", "runAsUser").integer(0));
-  const hasRootContainer = users.includes(0);
-  const isForAll = containers.length > 0 && containers.every((container) => isRequired("runAsNonRoot", container));
-  if (isForAll && !hasRootContainer) changed = setRunAsNonRoot(spec) || changed;
-  for (const container of containers) {
-    if (isLinux && isRequired("allowPrivilegeEscalation", container)) changed = denyEscalation(container) || changed;
-    if (isLinux && isRequired("capabilities_restricted", container))
-      changed = dropAllCapabilities(container) || changed;
-    if (isRequired("runAsNonRoot", container)) changed = setRunAsNonRoot(container, spec) || changed;
-  }
-  return changed;
+/** One profile on the pod, or one on each container if an exempted container would inherit the pod's. */
+function seccompProfile(ofPod: Value, targets: readonly Target[]): Remedy[] {
+  const [control, key] = ["seccompProfile_restricted", "seccompProfile"];
+  const lacking = targets.filter(({ context }) => !context.get(key).isSet);
+  if (ofPod.get(key).isSet || lacking.length === 0) return [];
+  const required = lacking.filter(({ requires }) => requires(control)).map(({ context }) => context);
+  const holders = required.length === lacking.length ? [ofPod] : required;
+  return holders.map((holder) => ({ control, holder, key, value: { type: "RuntimeDefault" } }));
 }
 
-/** Sets one profile on the pod, or one on each container if an exempted container would inherit the pod's. */
-function setSeccompProfile(spec: Value, containers: readonly Value[], isRequired: IsRequired): boolean {
-  const lacksProfile = (holder: Value) => !holder.get("securityContext", "seccompProfile").isSet;
-  const lacking = containers.filter(lacksProfile);
-  if (!lacksProfile(spec) || lacking.length === 0) return false;
-  const required = lacking.filter((container) => isRequired("seccompProfile_restricted", container));
-  return (required.length === lacking.length ? [spec] : required)
-    .map((holder) => holder.get("securityContext").assign("seccompProfile", { type: "RuntimeDefault" }))
-    .includes(true);
+/** Root needs capabilities even to change the owner of a file, so a container that is or can become root keeps them. */
+function fewerPrivileges(target: Target): Remedy[] {
+  const denial = denyEscalation(target);
+  const canEscalate = denial.length === 0 && target.context.get("allowPrivilegeEscalation").flag(false) !== false;
+  return target.mayBeRoot || canEscalate ? denial : [...denial, ...dropAllCapabilities(target)];
 }
 
 /** Skips privileged containers and CAP_SYS_ADMIN: the API server rejects `allowPrivilegeEscalation: false` there. */
-function denyEscalation(container: Value): boolean {
-  const context = container.get("securityContext");
-  const capabilities = context.get("capabilities", "add");
+function denyEscalation({ context, requires }: Target): Remedy[] {
+  const key = "allowPrivilegeEscalation";
+  const added = context.get("capabilities", "add");
   const needsIt =
-    context.get("privileged").isUnknown ||
-    context.get("privileged").flag() === true ||
-    capabilities.isUnknown ||
-    capabilities.items().some((added) => added.isUnknown || /^(CAP_)?SYS_ADMIN$/.test(added.text() ?? ""));
-  return (
-    !context.get("allowPrivilegeEscalation").isSet && !needsIt && context.assign("allowPrivilegeEscalation", false)
-  );
+    context.get("privileged").flag(true) === true ||
+    added.isUnknown ||
+    added.items().some((each) => each.isUnknown || /^(CAP_)?SYS_ADMIN$/.test(each.text() ?? ""));
+  if (context.get(key).isSet || needsIt || !requires(key)) return [];
+  return [{ control: key, holder: context, key, value: false }];
 }
 
-function dropAllCapabilities(container: Value): boolean {
-  const drop = container.get("securityContext", "capabilities", "drop");
-  if (drop.isUnknown) return false;
-  const items = drop.items();
-  if (items.some((item) => item.isUnknown || item.text() === "ALL")) return false;
-  const kept = items.flatMap((item) => item.text() ?? []);
-  return container.get("securityContext", "capabilities").assign("drop", [...kept, "ALL"]);
+function dropAllCapabilities({ context, requires }: Target): Remedy[] {
+  const [control, holder] = ["capabilities_restricted", context.get("capabilities")];
+  const drop = holder.get("drop");
+  const dropped = drop.items().flatMap((item) => item.text("ALL") ?? []);
+  if (drop.isUnknown || dropped.includes("ALL") || !requires(control)) return [];
+  return [{ control, holder, key: "drop", value: [...dropped, "ALL"] }];
 }
 
-/** For the pod, or for a container whose pod does not set it. */
-function setRunAsNonRoot(holder: Value, pod?: Value): boolean {
-  const context = holder.get("securityContext");
-  const own = context.get("runAsUser");
-  const user = own.isSet || pod === undefined ? own : pod.get("securityContext", "runAsUser");
-  const isAlreadySet = context.get("runAsNonRoot").isSet || pod?.get("securityContext", "runAsNonRoot").isSet === true;
-  if (isAlreadySet || user.isUnknown) return false;
-  const uid = user.integer() ?? 0;
-  return uid > 0 && context.assign("runAsNonRoot", true);
+/** On the pod if that suits all containers, and otherwise on each container that has a user other than root. */
+function runAsNonRoot(ofPod: Value, targets: readonly Target[]): Remedy[] {
+  const key = "runAsNonRoot";
+  if (ofPod.get(key).isSet) return [];
+  const hasUser = (context: Value) => {
+    const own = context.get("runAsUser");
+    return ((own.isSet ? own : ofPod.get("runAsUser")).integer() ?? 0) > 0;
+  };
+  const suitable = targets.filter(({ context, requires }) => hasUser(context) && requires(key));
+  const holders =
+    suitable.length > 0 && suitable.length === targets.length && hasUser(ofPod)
+      ? [ofPod]
+      : suitable.map(({ context }) => context).filter((context) => !context.get(key).isSet);
+  return holders.map((holder) => ({ control: key, holder, key, value: true }));
 }

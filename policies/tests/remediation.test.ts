@@ -91,6 +91,25 @@ test("does not set allowPrivilegeEscalation on privileged containers, where the 
   expect(spec).not.toHaveProperty("containers.0.securityContext.allowPrivilegeEscalation");
 });
 
+test.each<[string, Json, Json]>([
+  ["as root", { runAsUser: 70 }, { runAsUser: 0 }],
+  ["as its pod's root user", { runAsUser: 0 }, {}],
+  ["as the user of its image", {}, {}],
+  ["as the user of its image, unlike its pod", { runAsNonRoot: true }, { runAsNonRoot: false }],
+  ["with sudo", { runAsUser: 70 }, { allowPrivilegeEscalation: true }],
+  ["privileged", { runAsUser: 70 }, { privileged: true }],
+])("leaves the capabilities to a container that runs %s", async (_, securityContext, own) => {
+  const server = { name: "b", securityContext: { runAsUser: 70 } };
+  const spec = await remediate({ securityContext, containers: [{ name: "a", securityContext: own }, server] });
+  expect(spec).not.toHaveProperty("containers.0.securityContext.capabilities");
+  expect(spec).toHaveProperty("containers.1.securityContext.capabilities.drop", ["ALL"]);
+});
+
+test("leaves the capabilities to root in a user namespace, which the standard accepts", async () => {
+  const spec = await remediate({ hostUsers: false, containers: [{ name: "a", securityContext: { runAsUser: 0 } }] });
+  expect(spec).not.toHaveProperty("containers.0.securityContext.capabilities");
+});
+
 test("skips Windows pods, patches, exempted objects and other levels", async () => {
   const windows = { os: { name: "windows" }, containers: [{ name: "a" }] };
   expect(await remediate(windows)).toEqual(windows);
@@ -107,7 +126,7 @@ test("skips Windows pods, patches, exempted objects and other levels", async () 
 
 test("keeps unknown values and secrets", async () => {
   const spec = await remediate({
-    securityContext: { seccompProfile: unknownText },
+    securityContext: { seccompProfile: unknownText, runAsNonRoot: true },
     containers: [
       { name: "a", image: secret("registry/app:1"), securityContext: { allowPrivilegeEscalation: unknownText } },
     ],

@@ -39,6 +39,8 @@ export interface ContainerSubject {
 export interface Occurrence {
   readonly container?: ContainerSubject;
   readonly value?: string;
+  /** Whether the `value` of an exemption matches another spelling of this value. */
+  readonly matchesSpelling?: (pattern: string) => boolean;
   /** What a baseline accepts one by one, such as the containers that inherit a value of the pod. @default itself */
   readonly parts?: readonly Part[];
   /** Whether its value allows no more than another violation of the same object and container. */

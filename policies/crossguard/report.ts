@@ -184,7 +184,9 @@ export class Reporter<T extends Settings = Settings> {
   private configured(subject: Subject, { control, isAboutExemptions }: Control, occurrence: Occurrence): Exemption[] {
     const controls = this.namesOf(control);
     return [...(this.settings.exemptions ?? []), ...this.shared.list].filter(
-      (each) => covers(each, subject, controls, occurrence) && (!isAboutExemptions || each.control === control),
+      (each) =>
+        covers(each, subject, controls, occurrence, this.shared.names) &&
+        (!isAboutExemptions || each.control === control),
     );
   }
 

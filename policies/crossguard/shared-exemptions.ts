@@ -51,7 +51,8 @@ export class SharedExemptions {
   /** Learns from resources what findings about other resources need. */
   observe(resources: readonly Resource[]): void {
     for (const { type, urn } of resources) if (type === "pulumi:providers:kubernetes") this.providers.add(urn);
-    if (this.needsIdentities) this.names.learn(resources);
+    // Of the names of other objects, exemptions need only those of namespaces.
+    this.names.learn(this.needsIdentities ? resources : resources.filter(({ type }) => type.endsWith(":Namespace")));
   }
 
   get needsIdentities(): boolean {

@@ -1,5 +1,5 @@
 import type { Resource } from "../kubernetes/objects.ts";
-import { parseImage } from "../workloads/image.ts";
+import { parseImage } from "../kubernetes/image.ts";
 import { RunningPack, unknownText } from "./engine.ts";
 import { namespace, workload } from "./network-support.ts";
 import { containing, resource, restrictedContainer, type Json } from "./support.ts";

@@ -1,8 +1,10 @@
+import { isFrom, matchesRepository } from "../crossguard/image-patterns.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
-import { matches, type Settings } from "../crossguard/settings.ts";
+import type { Settings } from "../crossguard/settings.ts";
+import { parseImage } from "../kubernetes/image.ts";
 import { derivedFrom } from "../kubernetes/secrets.ts";
 import { containerPolicy } from "./container-policy.ts";
-import { parseImage } from "./image.ts";
+import { imageFieldOf, imageUsersOf } from "./image-users.ts";
 
 export interface AllowedRegistriesSettings extends Settings {
   /** Registries or repositories, with `*`, for example `registry.example.com` or `docker.io/library/*`. @default any */
@@ -21,16 +23,19 @@ export const allowedRegistries = (shared: SharedExemptions) =>
       },
       why: "Images from other registries bypass the checks of the allowed ones, such as scanning and signing.",
       fix: ({ registries = [] }) => `use an image from ${registries.join(" or ")}`,
-      problem: ({ value }, { registries = [] }) => {
-        const image = registries.length === 0 ? undefined : value.get("image").text();
-        if (!image) return undefined;
+      select: (pod, { registries = [] }) => (registries.length === 0 ? [] : imageUsersOf(pod)),
+      problem: (user, { registries = [] }) => {
+        const field = imageFieldOf(user);
+        const image = field.text();
+        if (!image || registries.some((registry) => isFrom(registry, image))) return undefined;
         const repository = derivedFrom(image, parseImage(image).repository);
-        if (registries.some((allowed) => matches(allowed, repository) || matches(`${allowed}/*`, repository)))
-          return undefined;
         return {
           values: [repository],
-          text: () =>
-            `runs an image from ${repository}, which is not an allowed registry (${value.path}.image: ${image})`,
+          matchesSpelling: (pattern) => matchesRepository(pattern, image),
+          // Baselines before version 0.6 have the repository as the image spells it.
+          isWithin: ({ control, value }) =>
+            control === "allowed-registries" && parseImage(value).repository === repository,
+          text: () => `runs an image from ${repository}, which is not an allowed registry (${field.path}: ${image})`,
         };
       },
     },

@@ -12,7 +12,7 @@ import type { Value } from "../kubernetes/value.ts";
 import { visiblePod, type ContainerOf, type VisiblePod } from "./containers.ts";
 
 /** What is wrong with a container. */
-export interface Problem extends Pick<Occurrence, "isWithin"> {
+export interface Problem extends Pick<Occurrence, "isWithin" | "matchesSpelling"> {
   /** What exemptions can name one by one, for example each missing probe. */
   readonly values?: readonly string[];
   /** The text for some of the values, to follow the container's name. */
@@ -23,6 +23,8 @@ export interface ContainerPolicy<T extends Settings> extends Omit<Policy, "confi
   readonly ownSettings?: PolicyFacts["configSchema"]["properties"];
   /** The objects to check. @default all that create pods */
   readonly applies?: (object: KubernetesObject) => boolean;
+  /** What to check in a pod. @default its containers */
+  readonly select?: (pod: VisiblePod, settings: T) => readonly ContainerOf[];
   readonly why: string;
   readonly fix: string | ((settings: T) => string);
   readonly problem: (container: ContainerOf, settings: T, spec: Value) => Problem | undefined;
@@ -30,7 +32,7 @@ export interface ContainerPolicy<T extends Settings> extends Omit<Policy, "confi
 
 /** A policy about containers: one violation for each object, which lists all containers that violate it. */
 export function containerPolicy<T extends Settings>(
-  { ownSettings, applies = createsPods, why, fix, problem, ...policy }: ContainerPolicy<T>,
+  { ownSettings, applies = createsPods, select, why, fix, problem, ...policy }: ContainerPolicy<T>,
   shared: SharedExemptions,
 ): PackPolicy {
   return resourcePolicy<T>(
@@ -42,7 +44,8 @@ export function containerPolicy<T extends Settings>(
         const pod = visiblePod(object, reporter);
         if (pod === undefined) return;
         const { settings } = reporter;
-        reportContainers(object, pod, (container) => problem(container, settings, pod.spec), {
+        const containers = select?.(pod, settings) ?? pod.containers;
+        reportContainers(object, { ...pod, containers }, (container) => problem(container, settings, pod.spec), {
           why,
           fix: typeof fix === "string" ? fix : fix(settings),
           reporter,
@@ -62,13 +65,11 @@ export function reportContainers(
 ): void {
   const occurrences = pod.containers.flatMap((container) => {
     const found = problem(container);
-    return found === undefined
-      ? []
-      : (found.values ?? [undefined]).map((value) => ({ container, value, found, isWithin: found.isWithin }));
+    return found === undefined ? [] : (found.values ?? [undefined]).map((value) => ({ ...found, container, value }));
   });
   reporter.reportEach(object, occurrences, (some) => {
-    const details = [...groupBy(some, ({ container }) => container)].map(([{ name }, own]) => {
-      return `container "${name}" ${own[0]?.found.text(own.flatMap(({ value }) => value ?? []))}`;
+    const details = [...groupBy(some, ({ container }) => container)].map(([{ list, name }, own]) => {
+      return `${list === "volumes" ? "volume" : "container"} "${name}" ${own[0]?.text(own.flatMap(({ value }) => value ?? []))}`;
     });
     return { message: `${title(object)}:`, details, why, fix };
   });

@@ -3,9 +3,9 @@ import type { KubernetesObject } from "../kubernetes/objects.ts";
 import { containerName, containersOf, podTemplateOf, type ContainerList } from "../kubernetes/pods.ts";
 import { Notes, type Value } from "../kubernetes/value.ts";
 
-/** A container for the policies beyond the Pod Security Standards. */
+/** A container for the policies beyond the Pod Security Standards; for those about images, also an image volume. */
 export interface ContainerOf {
-  readonly list: ContainerList;
+  readonly list: ContainerList | "volumes";
   readonly name: string;
   /** For exemptions; undefined if unknown. */
   readonly image: string | undefined;
@@ -15,8 +15,10 @@ export interface ContainerOf {
 /** The pods of an object for one policy. */
 export interface VisiblePod {
   readonly spec: Value;
-  /** Init containers and containers. Ephemeral containers are added at run time. */
+  /** Init containers and containers. */
   readonly containers: readonly ContainerOf[];
+  /** They are added for debugging, and can have neither probes nor resources. */
+  readonly ephemeralContainers: readonly ContainerOf[];
   /** The values that this policy could not read and must report. */
   readonly notes: Notes;
 }
@@ -36,7 +38,8 @@ export function visiblePod(object: KubernetesObject, reporter: Reporter): Visibl
     value: value.withNotes(notes),
   }));
   const containers = all.filter(({ list }) => list !== "ephemeralContainers");
-  return { spec: spec.withNotes(notes), containers, notes };
+  const ephemeralContainers = all.slice(containers.length);
+  return { spec: spec.withNotes(notes), containers, ephemeralContainers, notes };
 }
 
 export function isWindows(spec: Value): boolean {

@@ -1,6 +1,8 @@
+import { matchesImage } from "../crossguard/image-patterns.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
+import { parseImage } from "../kubernetes/image.ts";
 import { containerPolicy } from "./container-policy.ts";
-import { parseImage } from "./image.ts";
+import { imageFieldOf, imageUsersOf } from "./image-users.ts";
 
 /** Requires images that do not change: under a moving tag, a restart may deploy another version. */
 export const imageTag = (shared: SharedExemptions) =>
@@ -11,17 +13,20 @@ export const imageTag = (shared: SharedExemptions) =>
       severity: "medium",
       why: "The image may change at any time, so a restart may deploy another version.",
       fix: "set a version tag or a digest",
-      problem: ({ value }) => {
-        const image = value.get("image").text();
+      select: imageUsersOf,
+      problem: (user) => {
+        const field = imageFieldOf(user);
+        const image = field.text();
         if (!image) return undefined;
         const { repository, tag, digest } = parseImage(image);
         if (digest !== undefined || (tag !== undefined && tag !== "latest")) return undefined;
         const what = tag === undefined ? "without a tag" : 'with the tag "latest"';
         return {
           values: [image],
+          matchesSpelling: (pattern) => matchesImage(pattern, image),
           isWithin: (accepted) =>
             accepted.control === "image-tag" && parseImage(accepted.value).repository === repository,
-          text: () => `runs an image ${what} (${value.path}.image: ${image})`,
+          text: () => `runs an image ${what} (${field.path}: ${image})`,
         };
       },
     },

@@ -39,7 +39,11 @@ const cases: readonly [
     ["mandatory", "has no requests.memory, limits.memory ("],
     [pods({}, { resources: { limits: { cpu: "1" } } })],
   ],
-  ["unknown in the container, known in the pod", undefined, [pods(unknownObject, { resources: { limits: all } })]],
+  [
+    "unknown in the container, known in the pod",
+    ["advisory", unknownAt("")],
+    [pods(unknownObject, { resources: { limits: all } })],
+  ],
   ["unknown resources", ["advisory", unknownAt("")], [pods(unknownObject)]],
   ["an unknown quantity", ["advisory", unknownAt(".limits.cpu")], [pods({ limits: { ...all, cpu: unknownText } })]],
   [
@@ -110,7 +114,7 @@ const cases: readonly [
   ],
   [
     "a patch of another LimitRange",
-    undefined,
+    ["advisory", "may exceed the bounds of these LimitRanges"],
     [pods(), range(defaults), range(defaults, { name: "other" }, "LimitRangePatch")],
   ],
   [
@@ -134,7 +138,11 @@ const cases: readonly [
       }),
     ],
   ],
-  ["an unknown LimitRange, and containers with limits", undefined, [pods({ limits: all }), range(unknownObject)]],
+  [
+    "an unknown LimitRange, and containers with limits",
+    ["advisory", "may exceed the bounds of these LimitRanges"],
+    [pods({ limits: all }), range(unknownObject)],
+  ],
   ["a LimitRange that the API server rejects", ["mandatory", "spec.limits[0]: the string no"], [range("no")]],
 ];
 

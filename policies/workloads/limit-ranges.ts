@@ -1,10 +1,15 @@
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import type { Value } from "../kubernetes/value.ts";
-import { quantities, type Quantity } from "./quantities.ts";
+import { readAmounts, type Amounts } from "./quantities.ts";
 
-/** The default quantities for containers of a namespace. */
+/** What a LimitRange sets for containers. Its `requests` and `limits` are the defaults. */
+export interface Bounds extends Readonly<Record<"requests" | "limits" | "min" | "max" | "ratios", Amounts>> {
+  readonly title: string;
+}
+
+/** The defaults and bounds for containers of a namespace. */
 export interface Defaults {
-  readonly certain: ReadonlySet<Quantity>;
+  readonly certain: readonly Bounds[];
   /** LimitRanges that are not fully known and may set more. */
   readonly uncertain: readonly string[];
 }
@@ -14,7 +19,7 @@ interface LimitRange {
   readonly namespace: string | undefined;
   readonly name: string | undefined;
   readonly isPatch: boolean;
-  readonly defaults: readonly Quantity[];
+  readonly bounds: readonly Bounds[];
   readonly isKnown: boolean;
 }
 
@@ -34,9 +39,7 @@ export class LimitRanges {
         return namespace === undefined || range.namespace === undefined || range.namespace === namespace;
       });
       found =
-        namespace === undefined
-          ? { certain: new Set(), uncertain: possible.map(({ title }) => title) }
-          : combine(possible);
+        namespace === undefined ? { certain: [], uncertain: possible.map(({ title }) => title) } : combine(possible);
       this.read.set(namespace, found);
     }
     return found;
@@ -51,7 +54,7 @@ function combine(ranges: readonly LimitRange[]): Defaults {
   };
   const isCertain = (range: LimitRange) => range.isKnown && range.namespace !== undefined && !isPatched(range);
   return {
-    certain: new Set(ranges.filter(isCertain).flatMap(({ defaults }) => defaults)),
+    certain: ranges.filter(isCertain).flatMap(({ bounds }) => bounds),
     uncertain: ranges.filter((range) => !isCertain(range)).map(({ title }) => title),
   };
 }
@@ -59,10 +62,10 @@ function combine(ranges: readonly LimitRange[]): Defaults {
 function readLimitRange(object: KubernetesObject): readonly LimitRange[] {
   const limits = object.value.get("spec", "limits");
   if (object.partial && !limits.isSet) return [];
-  const defaults = limits
+  const bounds = limits
     .items()
     .filter((item) => item.get("type").text() === "Container")
-    .flatMap((item) => quantities.filter((quantity) => isDefault(item, quantity)));
+    .map((item) => readBounds(item, title(object)));
   return [
     {
       title: title(object),
@@ -70,15 +73,17 @@ function readLimitRange(object: KubernetesObject): readonly LimitRange[] {
       // Not Pulumi's name for the resource.
       name: object.value.get("metadata", "name").textIfKnown(),
       isPatch: object.partial,
-      defaults,
+      bounds,
       isKnown: !limits.hasUnknown,
     },
   ];
 }
 
 /** The API server derives a missing default limit from `max`, and a missing default request from the limit or `min`. */
-function isDefault(item: Value, quantity: Quantity): boolean {
-  const [kind, unit = ""] = quantity.split(".");
-  const from = kind === "limits" ? ["default", "max"] : ["defaultRequest", "default", "max", "min"];
-  return from.some((field) => item.get(field, unit).exists());
+function readBounds(item: Value, title: string): Bounds {
+  const read = (key: string) => readAmounts(item.get(key));
+  const [min, max] = [read("min"), read("max")];
+  const limits = new Map([...max, ...read("default")]);
+  const requests = new Map([...min, ...limits, ...read("defaultRequest")]);
+  return { title, min, max, limits, requests, ratios: read("maxLimitRequestRatio") };
 }

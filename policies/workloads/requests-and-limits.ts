@@ -7,8 +7,16 @@ import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import type { Value } from "../kubernetes/value.ts";
 import { reportContainers, type Problem } from "./container-policy.ts";
 import { visiblePod, type ContainerOf, type VisiblePod } from "./containers.ts";
-import { LimitRanges } from "./limit-ranges.ts";
-import { quantities, type Quantity } from "./quantities.ts";
+import { LimitRanges, type Bounds, type Defaults } from "./limit-ranges.ts";
+import { quantities, type Amount, type Quantity } from "./quantities.ts";
+import {
+  ownConflicts,
+  podConflicts,
+  rangeConflicts,
+  readResources,
+  requestOf,
+  type Resources,
+} from "./resource-conflicts.ts";
 
 export interface RequestsAndLimitsSettings extends Settings {
   /** @default all four */
@@ -30,7 +38,7 @@ export function requestsAndLimits(shared: SharedExemptions): PackPolicy {
         for (const object of objects) {
           if (object.kind === "LimitRange") reporter.reportMalformed(object);
           const pod = visiblePod(object, reporter);
-          if (pod !== undefined) validate(object, pod, ranges, reporter);
+          if (pod !== undefined) validate(object, pod, ranges.defaultsIn(object.namespace), reporter);
         }
       },
     },
@@ -41,39 +49,86 @@ export function requestsAndLimits(shared: SharedExemptions): PackPolicy {
 function validate(
   object: KubernetesObject,
   pod: VisiblePod,
-  ranges: LimitRanges,
+  { certain, uncertain }: Defaults,
   reporter: Reporter<RequestsAndLimitsSettings>,
 ): void {
   const { required = quantities } = reporter.settings;
-  const { certain, uncertain } = ranges.defaultsIn(object.namespace);
-  const problem = ({ value }: ContainerOf): Problem | undefined => {
+  const ofPod = readResources(pod.spec);
+  const containers = new Map(pod.containers.map((container) => [container, readResources(container.value)]));
+  // What a patch omits may be set already, so a LimitRange need not fill it in.
+  reportConflicts(object, ofPod, containers, pod.spec.isPartial ? [] : certain, reporter);
+  const dependOnRanges = new Set<ContainerOf>();
+  const problem = (container: ContainerOf): Problem | undefined => {
+    const own = containers.get(container) as Resources;
+    const isZero = (quantity: Quantity) => amountOf(own, quantity)?.size === 0;
     const missing = required.filter((quantity) => {
-      return !certain.has(quantity) && !isQuantitySet([value, pod.spec], quantity);
+      if (isPositive(own, quantity) || isPositive(ofPod, quantity) || mayBeSet(quantity, pod.spec)) return false;
+      // A default does not replace a zero.
+      if (isZero(quantity)) return true;
+      if (mayBeSet(quantity, container.value) || pod.spec.isPartial) return false;
+      if (certain.some((range) => isPositive(range, quantity))) return false;
+      if (uncertain.length > 0) dependOnRanges.add(container);
+      return uncertain.length === 0;
     });
     if (missing.length === 0) return undefined;
-    return { values: missing, text: (some) => `has no ${some.join(", ")} (${value.path}.resources)` };
+    const remark = missing.some(isZero) ? "; 0 means none" : "";
+    return {
+      values: missing,
+      text: (some) => `has no ${some.join(", ")} (${container.value.path}.resources${remark})`,
+    };
   };
-  if (uncertain.length > 0 && pod.containers.some((container) => problem(container) !== undefined)) {
-    const message =
-      `${title(object)} may have containers without requests or limits. ` +
-      "These LimitRanges may set them, but are not fully known:";
-    reporter.reportUndetermined(object, message, [...uncertain, ...pod.notes.unknown]);
-    return;
-  }
   reportContainers(object, pod, problem, {
     why: "Without requests the scheduler overcommits nodes; without limits a container can starve its neighbours.",
     fix: "set them in resources of the container or pod, or as defaults in a LimitRange of the namespace",
     reporter,
   });
+  if (uncertain.length === 0) return;
+  const message =
+    dependOnRanges.size > 0
+      ? "may have containers without requests or limits. These LimitRanges may set them, but are not fully known:"
+      : "may exceed the bounds of these LimitRanges, which are not fully known:";
+  reporter.reportUndetermined(object, `${title(object)} ${message}`, uncertain);
 }
 
-/**
- * Whether the container or its pod sets a quantity; a limit without a request is also the request. An unknown quantity
- * counts as set and is noted.
- */
-function isQuantitySet(holders: readonly Value[], quantity: Quantity): boolean {
-  const [kind = "", unit = ""] = quantity.split(".");
-  const lists = kind === "requests" ? ["requests", "limits"] : ["limits"];
-  const fields = holders.flatMap((holder) => lists.map((list) => holder.get("resources", list, unit)));
-  return fields.some((field) => field.isSet && !field.isUnknown) || fields.some((field) => field.exists(true));
+function reportConflicts(
+  object: KubernetesObject,
+  ofPod: Resources,
+  containers: ReadonlyMap<ContainerOf, Resources>,
+  ranges: readonly Bounds[],
+  reporter: Reporter,
+): void {
+  const conflicts = [
+    ...ownConflicts(ofPod),
+    ...podConflicts(ofPod, containers),
+    ...[...containers].flatMap(([container, own]) =>
+      [...ownConflicts(own), ...ranges.flatMap((range) => [...rangeConflicts(own, range)])].map((conflict) => ({
+        ...conflict,
+        container,
+      })),
+    ),
+  ];
+  reporter.reportEach(object, conflicts, (some) => ({
+    message: `${title(object)} has requests or limits that the API server will reject:`,
+    details: some.map(({ text }) => text),
+    why: "The update fails, or the workload never gets a pod.",
+    fix: "use quantities such as 500m or 512Mi, with each request at most its limit, and both within the LimitRange",
+  }));
+}
+
+const partsOf = (quantity: Quantity) => quantity.split(".") as ["requests" | "limits", string];
+
+function amountOf(resources: Resources, quantity: Quantity): Amount | undefined {
+  const [list, resource] = partsOf(quantity);
+  return list === "requests" ? requestOf(resources, resource) : resources.limits.get(resource);
+}
+
+/** An unknown or invalid amount counts, and is reported as such. */
+function isPositive(resources: Resources, quantity: Quantity): boolean {
+  const amount = amountOf(resources, quantity);
+  return amount !== undefined && amount.size !== 0;
+}
+
+/** Whether a list that may have the quantity is unknown. */
+function mayBeSet(quantity: Quantity, holder: Value): boolean {
+  return [partsOf(quantity)[0], "limits"].some((list) => holder.get("resources", list).isUnknown);
 }

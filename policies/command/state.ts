@@ -36,7 +36,7 @@ interface StateResource {
   readonly inputs?: { readonly namespace?: unknown };
 }
 
-/** No policy reads a Secret, and a provider's kubeconfig matters only beside another provider. */
+/** No policy reads a Secret's data, and a provider's kubeconfig matters only beside another provider. */
 function needSecrets(resources: readonly StateResource[]): boolean {
   const objects = resources.filter(({ type }) => /^kubernetes:(?!core\/v1:Secret)/.test(type));
   const providers = resources.filter(({ type }) => type === "pulumi:providers:kubernetes");

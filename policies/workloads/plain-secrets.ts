@@ -1,13 +1,16 @@
 import type { PackPolicy } from "../crossguard/policy.ts";
 import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
-import type { Reporter } from "../crossguard/report.ts";
+import { Reporter, type PolicyFacts } from "../crossguard/report.ts";
 import { resourcePolicy } from "../crossguard/resource-policy.ts";
 import { matches, schemaOf, type Settings } from "../crossguard/settings.ts";
+import { byCluster } from "../crossguard/stack-policy.ts";
+import { checkedObjectsOf } from "../kubernetes/custom-pods.ts";
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import { createsPods } from "../kubernetes/pods.ts";
 import type { Value } from "../kubernetes/value.ts";
-import { visiblePod, type ContainerOf } from "./containers.ts";
+import { visiblePod, type ContainerOf, type VisiblePod } from "./containers.ts";
 import { namesSecret } from "./secret-name.ts";
+import { SecretObjects } from "./secret-objects.ts";
 import { isHarmless, secretForm } from "./secret-value.ts";
 
 export interface PlainSecretsSettings extends Settings {
@@ -17,32 +20,64 @@ export interface PlainSecretsSettings extends Settings {
   readonly harmlessNames?: readonly string[];
 }
 
-/** More people can read pods and ConfigMaps than Secrets, and the API server can encrypt Secrets. */
+const facts: PolicyFacts = {
+  name: "plain-secrets",
+  description: "Secrets are in Secret objects, not in plain environment values or ConfigMaps.",
+  configSchema: schemaOf({
+    names: { type: "array", items: { type: "string", minLength: 1 }, description: "More names of secrets" },
+    harmlessNames: { type: "array", items: { type: "string", minLength: 1 }, description: "Harmless names" },
+  }),
+};
+
+/**
+ * More people can read pods and ConfigMaps than Secrets, and the API server can encrypt Secrets. A value that may be the
+ * name of a Secret waits for the whole stack, because the Secret may come later.
+ */
 export function plainSecrets(shared: SharedExemptions): PackPolicy {
-  return resourcePolicy<PlainSecretsSettings>(
+  const waiting = new Set<string>();
+  const policy = resourcePolicy<PlainSecretsSettings>(
     {
-      name: "plain-secrets",
-      description: "Secrets are in Secret objects, not in plain environment values or ConfigMaps.",
+      ...facts,
       severity: "high",
-      configSchema: schemaOf({
-        names: { type: "array", items: { type: "string", minLength: 1 }, description: "More names of secrets" },
-        harmlessNames: { type: "array", items: { type: "string", minLength: 1 }, description: "Harmless names" },
-      }),
       applies: (object) => createsPods(object) || object.kind === "ConfigMap",
       validate: (object, reporter) => {
-        if (object.kind === "ConfigMap") {
-          for (const entry of entriesOf(object)) validate(object, entry, reporter);
-          reporter.reportNotes(object);
-          return;
-        }
         const pod = visiblePod(object, reporter);
-        if (pod === undefined) return;
-        for (const variable of pod.containers.flatMap(variablesOf)) validate(object, variable, reporter);
-        reporter.reportUnknown(object, pod.notes);
+        for (const entry of namedValuesOf(object, pod)) {
+          const what = secretIn(entry, reporter.settings);
+          if (what === undefined) continue;
+          if (mayNameSecretObject(entry, reporter.settings)) waiting.add(object.urn);
+          else report(object, entry, what, reporter);
+        }
+        if (object.kind === "ConfigMap") reporter.reportNotes(object);
+        else if (pod !== undefined) reporter.reportUnknown(object, pod.notes);
       },
     },
     shared,
   );
+  return {
+    ...policy,
+    validateStack: (args, sink) => {
+      if (waiting.size === 0) return;
+      const reporter = new Reporter<PlainSecretsSettings>(facts, args.getConfig(), shared, sink);
+      for (const resources of byCluster(args.resources, reporter)) {
+        const secrets = new SecretObjects(resources);
+        for (const object of resources.filter(({ urn }) => waiting.has(urn)).flatMap(checkedObjectsOf))
+          reportUnlessNames(object, secrets, reporter);
+      }
+    },
+  };
+}
+
+function reportUnlessNames(
+  object: KubernetesObject,
+  secrets: SecretObjects,
+  reporter: Reporter<PlainSecretsSettings>,
+): void {
+  for (const entry of namedValuesOf(object, visiblePod(object, reporter))) {
+    const what = secretIn(entry, reporter.settings);
+    if (what === undefined || !mayNameSecretObject(entry, reporter.settings)) continue;
+    if (!secrets.has(entry.value.content() ?? "", object.namespace)) report(object, entry, what, reporter);
+  }
 }
 
 interface NamedValue {
@@ -51,8 +86,9 @@ interface NamedValue {
   readonly container?: ContainerOf;
 }
 
-function entriesOf(configMap: KubernetesObject): readonly NamedValue[] {
-  return configMap.value
+function namedValuesOf(object: KubernetesObject, pod: VisiblePod | undefined): readonly NamedValue[] {
+  if (object.kind !== "ConfigMap") return pod?.containers.flatMap(variablesOf) ?? [];
+  return object.value
     .get("data")
     .entries()
     .map(([name, value]) => ({ name, value }));
@@ -65,27 +101,25 @@ function variablesOf(container: ContainerOf): readonly NamedValue[] {
     .map((entry) => ({ name: entry.get("name").text() ?? "", value: entry.get("value"), container }));
 }
 
-function validate(
+function report(
   object: KubernetesObject,
   { name, value, container }: NamedValue,
-  reporter: Reporter<PlainSecretsSettings>,
+  what: string,
+  reporter: Reporter,
 ): void {
-  const what = secretIn(name, value, reporter.settings);
-  if (what === undefined) return;
   const where = container === undefined ? title(object) : `${title(object)}: container "${container.name}"`;
   reporter.report(object, {
     message: `${where} has ${what} in plain text (${value.path}).`,
     values: [name],
     why: "Everyone who can read pods or ConfigMaps can read it.",
-    fix: "move it to a Secret, and use secretKeyRef or mount it as a file",
+    fix: "move it to a Secret, and use secretKeyRef or mount it as a file; if it is no secret, add its name to the setting harmlessNames",
     ...(container && { container }),
   });
 }
 
 /** Describes the secret that the name or form of a value indicates. Never contains the value. */
 function secretIn(
-  name: string,
-  value: Value,
+  { name, value }: NamedValue,
   { names = [], harmlessNames = [] }: PlainSecretsSettings,
 ): string | undefined {
   if (harmlessNames.some((harmless) => matches(harmless, name))) return undefined;
@@ -94,4 +128,15 @@ function secretIn(
   if (isNamed && !isHarmless(text)) return `the secret "${name}"`;
   const form = secretForm(text);
   return form && `${form} ("${name}")`;
+}
+
+/** `TLS_SECRET=web-tls` may. A password does not, even if a Secret has it as its name, as in `PASSWORD=postgres`. */
+function mayNameSecretObject({ name, value }: NamedValue, { names = [] }: PlainSecretsSettings): boolean {
+  const text = value.content() ?? "";
+  return (
+    /(secrets?|credentials?|creds)$/i.test(name) &&
+    /^([a-z0-9-]{1,63}\/)?[a-z0-9][a-z0-9.-]{0,252}$/.test(text) &&
+    secretForm(text) === undefined &&
+    !names.some((own) => matches(own, name))
+  );
 }

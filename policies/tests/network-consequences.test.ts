@@ -1,5 +1,6 @@
 import type { Resource } from "../kubernetes/objects.ts";
-import { inShop } from "./checking.ts";
+import { records } from "./adopting.ts";
+import { inShop, just } from "./checking.ts";
 import {
   app,
   denyAll,
@@ -9,6 +10,7 @@ import {
   namespace,
   peer,
   policy,
+  runRules,
   tcp,
   unknown,
   workload,
@@ -23,7 +25,9 @@ const denied = [
     spec: { selector: { app: "web" }, ports: [{ name: "front", port: 80, targetPort: "http" }] },
   }),
 ];
-const controls = (...more: Resource[]) => ids(findings([namespace("shop"), ...denied, ...more]));
+const allControls = (...more: Resource[]) => ids(findings([namespace("shop"), ...denied, ...more]));
+/** Without the finding about the Service `web`, which admits nobody unless a test opens it. */
+const controls = (...more: Resource[]) => allControls(...more).filter((id) => id !== "closed-service");
 const admitting = (port: number | string, from: Json = peer("edge")) =>
   policy("shop", "in", { podSelector: app("web"), ingress: [{ from: [from], ports: tcp(port) }] });
 const reaching = (port: number, to: Json) =>
@@ -54,12 +58,39 @@ test.each([
   ],
 ])("%s is reported as %s only if its pod port is certainly closed", (type, control, spec) => {
   const client = inShop(type, { spec });
-  expect(controls(client, admitting(9090))).toEqual([control]);
+  expect(allControls(client, admitting(9090))).toEqual([control]);
   expect(controls(client, admitting(8080))).toEqual([]);
   expect(controls(client, admitting(unknown))).toEqual([]);
   expect(controls(client, inShop("cilium.io/v2:CiliumNetworkPolicy", {}))).toEqual([]);
   expect(controls(inShop(type, { spec: unknown }))).toEqual([]);
   expect(findings([...denied, client])).toEqual([]);
+});
+
+describe("closed-service", () => {
+  test("names a Service whose pods admit nobody on its port", () => {
+    expect(findings([namespace("shop"), ...denied, admitting(9090)])).toEqual([
+      "closed-service: Service shop/web points to Deployment shop/web on TCP 8080, which admits nobody: " +
+        "no NetworkPolicy opens that port.",
+    ]);
+    expect(allControls(admitting("http"))).toEqual([]);
+  });
+
+  test("is advisory in a mandatory pack", () => {
+    const found = records([namespace("shop"), ...denied], just("network"));
+    expect(found.filter(({ type }) => type === "finding")).toMatchObject([
+      { control: "closed-service", level: "advisory" },
+    ]);
+  });
+
+  test("stays undecided where another engine may open the port", () => {
+    const { found, undecided } = runRules([
+      namespace("shop"),
+      ...denied,
+      inShop("cilium.io/v2:CiliumNetworkPolicy", {}),
+    ]);
+    expect(found).toEqual([]);
+    expect(undecided).toEqual(["whether Deployment shop/web on TCP 8080 admits any client"]);
+  });
 });
 
 describe("api-server", () => {

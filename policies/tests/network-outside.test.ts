@@ -154,7 +154,7 @@ describe("webhook: the API server calls pods that no policy lets it reach", () =
       expect.stringContaining("whether the API server can reach Service far/web"),
     );
     for (const service of [{ ...called, name: unknown }, { ...called, port: unknown }, unknown])
-      expect(findings([...validStack(), https, hook(service as Json)])).toEqual([]);
+      expect(ids(findings([...validStack(), https, hook(service as Json)]))).toEqual(["closed-service"]);
   });
 
   test("does not check a webhook with a URL", () => {

@@ -198,7 +198,7 @@ describe("patches change the object that they apply to", () => {
       service("back", "db", 80, 5432),
     ];
     const spec = { ports: [{ port: 80, protocol: "TCP", targetPort: 80 }] };
-    expect(ids(findings(stack))).toEqual(["pod-ports"]);
+    expect(ids(findings(stack))).toEqual(["pod-ports", "closed-service"]);
     expect(findings([...stack, patch("core/v1:Service", { namespace: "back", name: "db" }, { spec })])).toEqual([]);
   });
 });

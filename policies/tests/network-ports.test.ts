@@ -47,8 +47,8 @@ describe("the Service port instead of the pod port", () => {
 
   test("is reported, even if the container declares no ports", () => {
     const found = findings(stack(80, 5432, [undeclared], 80));
-    expect(ids(found)).toEqual(["pod-ports"]);
-    expect(found).toEqual([servicePort, servicePort]);
+    expect(ids(found)).toEqual(["pod-ports", "closed-service"]);
+    expect(found.slice(0, -1)).toEqual([servicePort, servicePort]);
   });
 
   test.each<[string, ReturnType<typeof stack>]>([
@@ -60,7 +60,7 @@ describe("the Service port instead of the pod port", () => {
     ["another Service has this targetPort", [...stack(80, 5432, [undeclared], 80), service("back", "db", 8080, 80)]],
     ["the Service selects other pods", [...stackWith([undeclared], 80), service("back", "other", 80, 5432)]],
   ])("is not reported if %s", (_, resources) => {
-    expect(findings(resources)).toEqual([]);
+    expect(ids(findings(resources)).filter((id) => id !== "closed-service")).toEqual([]);
   });
 
   test("at one end only is one finding, without a missing counterpart", () => {

@@ -1,6 +1,6 @@
 import { title, type KubernetesObject } from "../../kubernetes/objects.ts";
 import { allowed } from "../allowed.ts";
-import { showBackend, type Backend } from "../backends.ts";
+import { backendsOf, showBackend, type Backend } from "../backends.ts";
 import type { NetworkModel } from "../model.ts";
 import { backendsOfMonitor, isMonitor } from "../monitors.ts";
 import { opens } from "../ports.ts";
@@ -25,6 +25,32 @@ export const scrapeTarget: NetworkRule = {
   *find(model, context) {
     for (const monitor of model.read(isMonitor))
       yield* closed(model, monitor, backendsOfMonitor(model, monitor), context);
+  },
+};
+
+export const closedService: NetworkRule = {
+  id: "closed-service",
+  why: "Default-deny also stops the clients that the stack does not show, such as those with the address in their code.",
+  fix: "allow ingress on that pod port from the Service's clients, and egress at these; or remove the port from the Service",
+  level: "advisory",
+  *find(model, context) {
+    // Other rules report the ports that routes, monitors, webhooks and external clients need.
+    const ofOthers = new Set(
+      [
+        ...model.read(isRoute).flatMap((route) => backendsOfRoute(model, route)),
+        ...model.read(isMonitor).flatMap((monitor) => backendsOfMonitor(model, monitor)),
+      ].map(showBackend),
+    );
+    const called = new Set(model.webhooks.map(({ namespace, service, port }) => `${namespace}/${service}:${port}`));
+    for (const service of new Set([...model.namespaces.values()].flatMap(({ services }) => services))) {
+      const { object, ports, isExposed } = service;
+      if (isExposed === "yes") continue;
+      const backends = ports
+        .filter(({ port }) => !called.has(`${object.namespace}/${object.knownName}:${port}`))
+        .flatMap((port) => backendsOf(model, service, port))
+        .filter((backend) => !ofOthers.has(showBackend(backend)));
+      yield* closed(model, object, backends, context);
+    }
   },
 };
 

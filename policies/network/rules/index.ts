@@ -1,7 +1,7 @@
 import type { NetworkRule } from "../rule.ts";
 import { allowAll, allPorts } from "./allow-all.ts";
 import { apiServer } from "./api-server.ts";
-import { ingressBackend, scrapeTarget } from "./closed-backends.ts";
+import { closedService, ingressBackend, scrapeTarget } from "./closed-backends.ts";
 import { counterpart } from "./counterpart.ts";
 import { dangling } from "./dangling.ts";
 import { defaultDeny, isolation } from "./default-deny.ts";
@@ -29,4 +29,5 @@ export const networkRules: readonly NetworkRule[] = [
   ingressBackend,
   scrapeTarget,
   serviceClient,
+  closedService,
 ];

@@ -8,7 +8,7 @@ import { Pulumi } from "./pulumi.ts";
 const program = `
   import { Provider } from "@pulumi/kubernetes/provider.js";
   import * as batch from "@pulumi/kubernetes/batch/v1/index.js";
-  const provider = new Provider("main", { renderYamlToDirectory: "rendered" });
+  const provider = new Provider("main", { kubeconfig: "", renderYamlToDirectory: "rendered" });
   const spec = { template: { spec: { restartPolicy: "Never", ...JSON.parse(process.env.POD) } } };
   new batch.Job("migrate", { metadata: { name: "migrate", namespace: "shop" }, spec }, { provider });`;
 

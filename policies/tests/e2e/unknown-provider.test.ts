@@ -1,5 +1,5 @@
 /** Previews of a stack that also creates its cluster, through the engine. They need no cluster. */
-import { readFileSync } from "node:fs";
+import { chmodSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { containing } from "../support.ts";
 import { Pulumi } from "./pulumi.ts";
@@ -12,7 +12,7 @@ const program = `
   import * as yaml from "@pulumi/kubernetes/yaml/v2/index.js";
   import * as random from "@pulumi/random";
   const kubeconfig = new random.RandomString("cluster", { length: 8 }).result.apply(() => "");
-  const settings = process.env.CLUSTER === "new" ? { kubeconfig } : { renderYamlToDirectory: "rendered" };
+  const settings = process.env.CLUSTER === "new" ? { kubeconfig } : { kubeconfig: "", renderYamlToDirectory: "rendered" };
   const options = { provider: new Provider("main", settings) };
   const shop = new core.Namespace("shop", { metadata: { name: "shop" } }, options);
   const labels = { app: "web" };
@@ -70,8 +70,11 @@ test("manifests that Pulumi does not render are named, and --prune keeps their e
 });
 
 test("a pack of your own checks the inputs too", async () => {
-  const own = pulumi.write("own-pack", `#!/bin/sh\nexec node ${join(__dirname, "../embedded-pack.mjs")}\n`);
-  await pulumi.runProgram("chmod", ["+x", own]);
+  const own = pulumi.write(
+    "own-pack",
+    `#!/bin/sh\ncd "${join(__dirname, "../..")}" && exec node tests/embedded-pack.mjs\n`,
+  );
+  chmodSync(own, 0o755);
   const args = ["preview", "--policy-pack", own, "--policy-pack-config", "policies.json"];
   const { code, output } = await pulumi.run(args, { ...withoutCluster, CLUSTER: "new" });
   expect(output).toMatch(/NetworkPolicy shop\/open-\w+ allows connections from everyone/);

@@ -15,7 +15,7 @@ export class PreviewInputs {
   private readonly completed = new WeakMap<readonly Resource[], readonly Resource[]>();
 
   remember({ urn, props, provider, type }: Resource): void {
-    if (type.startsWith("kubernetes:") && containsUnknown(withoutProxy(provider?.props)))
+    if (provider !== undefined && type.startsWith("kubernetes:") && containsUnknown(withoutProxy(provider.props)))
       this.inputs.set(urn, withoutProxy(props));
   }
 

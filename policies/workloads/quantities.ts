@@ -25,7 +25,16 @@ export function readAmounts(list: Value): Amounts {
 
 const syntax = /^\+?(\d+\.?\d*|\.\d+)(?:([KMGTPE])i|([numkMGTPE])|[eE]([+-]?\d+))?$/;
 
+/** The containers of a stack repeat the same few quantities. */
+const sizes = new Map<unknown, number>();
+
 function sizeOf(quantity: unknown): number {
+  const size = sizes.get(quantity) ?? parse(quantity);
+  sizes.set(quantity, size);
+  return size;
+}
+
+function parse(quantity: unknown): number {
   const text = typeof quantity === "string" || typeof quantity === "number" ? String(quantity).trim() : "";
   const [, digits, binary, decimal, exponent = "0"] = syntax.exec(text) ?? [];
   const tens = decimal === undefined ? Number(exponent) : 3 * ("num kMGTPE".indexOf(decimal) - 3);

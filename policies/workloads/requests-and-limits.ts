@@ -57,25 +57,25 @@ function validate(
   const containers = new Map(pod.containers.map((container) => [container, readResources(container.value)]));
   // What a patch omits may be set already, so a LimitRange need not fill it in.
   reportConflicts(object, ofPod, containers, pod.spec.isPartial ? [] : certain, reporter);
-  const dependOnRanges = new Set<ContainerOf>();
-  const problem = (container: ContainerOf): Problem | undefined => {
+  const lacking = (container: ContainerOf) => {
     const own = containers.get(container) as Resources;
-    const isZero = (quantity: Quantity) => amountOf(own, quantity)?.size === 0;
-    const missing = required.filter((quantity) => {
-      if (isPositive(own, quantity) || isPositive(ofPod, quantity) || mayBeSet(quantity, pod.spec)) return false;
-      // A default does not replace a zero.
-      if (isZero(quantity)) return true;
-      if (mayBeSet(quantity, container.value) || pod.spec.isPartial) return false;
-      if (certain.some((range) => isPositive(range, quantity))) return false;
-      if (uncertain.length > 0) dependOnRanges.add(container);
-      return uncertain.length === 0;
-    });
-    if (missing.length === 0) return undefined;
-    const remark = missing.some(isZero) ? "; 0 means none" : "";
-    return {
-      values: missing,
-      text: (some) => `has no ${some.join(", ")} (${container.value.path}.resources${remark})`,
-    };
+    const unset = required.filter(
+      (quantity) => !isSet(quantity, own, container.value) && !isSet(quantity, ofPod, pod.spec),
+    );
+    // A default does not replace a zero, and what a patch omits may be set already.
+    const zero = unset.filter((quantity) => amountOf(own, quantity) !== undefined);
+    const omitted = unset.filter(
+      (quantity) =>
+        !zero.includes(quantity) && !pod.spec.isPartial && !certain.some((range) => isPositive(range, quantity)),
+    );
+    return { zero, omitted };
+  };
+  const problem = (container: ContainerOf): Problem | undefined => {
+    const { zero, omitted } = lacking(container);
+    const values = uncertain.length > 0 ? zero : [...zero, ...omitted];
+    if (values.length === 0) return undefined;
+    const remark = zero.length > 0 ? "; 0 means none" : "";
+    return { values, text: (some) => `has no ${some.join(", ")} (${container.value.path}.resources${remark})` };
   };
   reportContainers(object, pod, problem, {
     why: "Without requests the scheduler overcommits nodes; without limits a container can starve its neighbours.",
@@ -83,10 +83,9 @@ function validate(
     reporter,
   });
   if (uncertain.length === 0) return;
-  const message =
-    dependOnRanges.size > 0
-      ? "may have containers without requests or limits. These LimitRanges may set them, but are not fully known:"
-      : "may exceed the bounds of these LimitRanges, which are not fully known:";
+  const message = pod.containers.some((container) => lacking(container).omitted.length > 0)
+    ? "may have containers without requests or limits. These LimitRanges may set them, but are not fully known:"
+    : "may exceed the bounds of these LimitRanges, which are not fully known:";
   reporter.reportUndetermined(object, `${title(object)} ${message}`, uncertain);
 }
 
@@ -115,10 +114,15 @@ function reportConflicts(
   }));
 }
 
-const partsOf = (quantity: Quantity) => quantity.split(".") as ["requests" | "limits", string];
+const parts = {
+  "requests.cpu": ["requests", "cpu"],
+  "requests.memory": ["requests", "memory"],
+  "limits.cpu": ["limits", "cpu"],
+  "limits.memory": ["limits", "memory"],
+} as const;
 
 function amountOf(resources: Resources, quantity: Quantity): Amount | undefined {
-  const [list, resource] = partsOf(quantity);
+  const [list, resource] = parts[quantity];
   return list === "requests" ? requestOf(resources, resource) : resources.limits.get(resource);
 }
 
@@ -128,7 +132,8 @@ function isPositive(resources: Resources, quantity: Quantity): boolean {
   return amount !== undefined && amount.size !== 0;
 }
 
-/** Whether a list that may have the quantity is unknown. */
-function mayBeSet(quantity: Quantity, holder: Value): boolean {
-  return [partsOf(quantity)[0], "limits"].some((list) => holder.get("resources", list).isUnknown);
+/** Whether a container or pod sets a quantity, or may in an unknown list. */
+function isSet(quantity: Quantity, resources: Resources, holder: Value): boolean {
+  const isUnknown = (list: string) => holder.get("resources", list).isUnknown;
+  return isPositive(resources, quantity) || isUnknown(parts[quantity][0]) || isUnknown("limits");
 }

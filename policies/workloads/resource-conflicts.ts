@@ -22,14 +22,14 @@ export interface Conflict {
 }
 
 /** Those within the resources of one container or pod. */
-export function* ownConflicts({ requests, limits }: Resources): Iterable<Conflict> {
-  for (const [list, amounts] of Object.entries({ requests, limits })) {
-    for (const [resource, amount] of amounts)
+export function* ownConflicts(resources: Resources): Iterable<Conflict> {
+  for (const list of ["requests", "limits"] as const) {
+    for (const [resource, amount] of resources[list])
       if (Number.isNaN(amount.size) && !amount.field.isUnknown)
         yield { value: `${list}.${resource} invalid`, text: `${show(amount)} is no quantity, or is negative` };
   }
-  for (const [resource, request] of requests)
-    yield* above(request, limits.get(resource), `requests.${resource} above limits`);
+  for (const [resource, request] of resources.requests)
+    yield* above(request, resources.limits.get(resource), `requests.${resource} above limits`);
 }
 
 /** Those between a pod's own resources and the resources of its containers. */

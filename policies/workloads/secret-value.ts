@@ -35,6 +35,7 @@ function isLiteral(text: string): boolean {
 
 /** `scheme://user:password@host`; the user may be empty. */
 function hasPasswordInUrl(text: string): boolean {
+  if (!text.includes("://")) return false;
   // The match stops at the first slash, so the scan stays linear in the length of the text.
   const authorities = /(?<=[a-z0-9+.-]:\/\/)[^\s/?#"'`\\]+/gi;
   return [...text.matchAll(authorities)].some(([authority]) => {
@@ -46,7 +47,7 @@ function hasPasswordInUrl(text: string): boolean {
 
 /** `jdbc:postgresql://host/db?password=...`, `host=db password=...`. One line only: scripts have such assignments. */
 function hasPasswordInParameter(text: string): boolean {
-  if (text.includes("\n")) return false;
+  if (!text.includes("=") || text.includes("\n")) return false;
   const values = [...text.matchAll(/(?<![^?&; ])(?:password|pwd)=([^&; ]*)/gi)].map(([, value = ""]) => value);
   return values.some((value) => !value.startsWith("$") && isLiteral(value));
 }

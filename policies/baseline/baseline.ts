@@ -69,21 +69,28 @@ export class Baseline {
       return "The baseline accepts this only for another provider.";
     if (digest !== undefined)
       return "It has changed since the baseline. Review the change, then accept it with bana-policies --preview --baseline.";
-    if (alike.some((entry) => entry.container === container && entry.readOnly))
+    const own = alike.filter((entry) => entry.container === container);
+    const regained = new Set(own.flatMap((entry) => identity.regainedSince(entry)));
+    if (regained.size > 0)
+      return `The baseline accepts this only while container "${container}" drops ${[...regained].join(", ")}.`;
+    if (own.some(({ readOnly }) => readOnly))
       return `The baseline accepts only a read-only mount in container "${container}".`;
     return container && `The baseline does not accept this for container "${container}".`;
   }
 
-  get usage(): Pick<UsageRecord, "narrowed" | "outdated" | "repaired" | "repairedAt"> {
+  /** @param undetermined the controls that lack a verdict, whose unused entries may not be repaired */
+  usage(undetermined: ReadonlySet<string>): Omit<UsageRecord, "type" | "accepted" | "unused"> {
     const narrowed = combined([...this.accepted.values()]);
     const counts = new Map(narrowed.map((entry) => [keyOf(entry), entry.count ?? 1]));
     const used = [...this.byKey].filter(([, { instances }]) => instances.size > 0);
     const unused = [...this.byKey.values()].filter(({ instances }) => instances.size === 0);
+    const repaired = unused.filter(({ entry }) => !undetermined.has(entry.control));
     return {
       narrowed,
       outdated: used.filter(([key, { entry }]) => counts.get(key) !== (entry.count ?? 1)).length,
-      repaired: unused.map(({ entry }) => shown(entry)),
-      repairedAt: unused.map(({ index }) => index),
+      repaired: repaired.map(({ entry }) => shown(entry)),
+      repairedAt: repaired.map(({ index }) => index),
+      undeterminedAt: unused.filter(({ entry }) => undetermined.has(entry.control)).map(({ index }) => index),
     };
   }
 

@@ -39,10 +39,16 @@ export interface ContainerSubject {
 export interface Occurrence {
   readonly container?: ContainerSubject;
   readonly value?: string;
+  /** Whether the `value` of an exemption matches another spelling of this value. */
+  readonly matchesSpelling?: (pattern: string) => boolean;
   /** What a baseline accepts one by one, such as the containers that inherit a value of the pod. @default itself */
   readonly parts?: readonly Part[];
   /** Whether its value allows no more than another violation of the same object and container. */
   readonly isWithin?: (accepted: Accepted, value: string) => boolean;
+  /** The capabilities that the container drops, if the violation gives it all others. */
+  readonly dropped?: readonly string[];
+  /** Whether the violation gives the container a capability, or any for `ALL`. */
+  readonly grants?: (capability: string) => boolean;
 }
 
 export interface Part {

@@ -7,8 +7,16 @@ import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import type { Value } from "../kubernetes/value.ts";
 import { reportContainers, type Problem } from "./container-policy.ts";
 import { visiblePod, type ContainerOf, type VisiblePod } from "./containers.ts";
-import { LimitRanges } from "./limit-ranges.ts";
-import { quantities, type Quantity } from "./quantities.ts";
+import { LimitRanges, type Bounds, type Defaults } from "./limit-ranges.ts";
+import { quantities, type Amount, type Quantity } from "./quantities.ts";
+import {
+  ownConflicts,
+  podConflicts,
+  rangeConflicts,
+  readResources,
+  requestOf,
+  type Resources,
+} from "./resource-conflicts.ts";
 
 export interface RequestsAndLimitsSettings extends Settings {
   /** @default all four */
@@ -29,8 +37,8 @@ export function requestsAndLimits(shared: SharedExemptions): PackPolicy {
         const ranges = new LimitRanges(objects);
         for (const object of objects) {
           if (object.kind === "LimitRange") reporter.reportMalformed(object);
-          const pod = visiblePod(object);
-          if (pod !== undefined) validate(object, pod, ranges, reporter);
+          const pod = visiblePod(object, reporter);
+          if (pod !== undefined) validate(object, pod, ranges.defaultsIn(object.namespace), reporter);
         }
       },
     },
@@ -41,39 +49,91 @@ export function requestsAndLimits(shared: SharedExemptions): PackPolicy {
 function validate(
   object: KubernetesObject,
   pod: VisiblePod,
-  ranges: LimitRanges,
+  { certain, uncertain }: Defaults,
   reporter: Reporter<RequestsAndLimitsSettings>,
 ): void {
   const { required = quantities } = reporter.settings;
-  const { certain, uncertain } = ranges.defaultsIn(object.namespace);
-  const problem = ({ value }: ContainerOf): Problem | undefined => {
-    const missing = required.filter((quantity) => {
-      return !certain.has(quantity) && !isQuantitySet([value, pod.spec], quantity);
-    });
-    if (missing.length === 0) return undefined;
-    return { values: missing, text: (some) => `has no ${some.join(", ")} (${value.path}.resources)` };
+  const ofPod = readResources(pod.spec);
+  const containers = new Map(pod.containers.map((container) => [container, readResources(container.value)]));
+  // What a patch omits may be set already, so a LimitRange need not fill it in.
+  reportConflicts(object, ofPod, containers, pod.spec.isPartial ? [] : certain, reporter);
+  const lacking = (container: ContainerOf) => {
+    const own = containers.get(container) as Resources;
+    const unset = required.filter(
+      (quantity) => !isSet(quantity, own, container.value) && !isSet(quantity, ofPod, pod.spec),
+    );
+    // A default does not replace a zero, and what a patch omits may be set already.
+    const zero = unset.filter((quantity) => amountOf(own, quantity) !== undefined);
+    const omitted = unset.filter(
+      (quantity) =>
+        !zero.includes(quantity) && !pod.spec.isPartial && !certain.some((range) => isPositive(range, quantity)),
+    );
+    return { zero, omitted };
   };
-  if (uncertain.length > 0 && pod.containers.some((container) => problem(container) !== undefined)) {
-    const message =
-      `${title(object)} may have containers without requests or limits. ` +
-      "These LimitRanges may set them, but are not fully known:";
-    reporter.reportUndetermined(object, message, [...uncertain, ...pod.notes.unknown]);
-    return;
-  }
+  const problem = (container: ContainerOf): Problem | undefined => {
+    const { zero, omitted } = lacking(container);
+    const values = uncertain.length > 0 ? zero : [...zero, ...omitted];
+    if (values.length === 0) return undefined;
+    const remark = zero.length > 0 ? "; 0 means none" : "";
+    return { values, text: (some) => `has no ${some.join(", ")} (${container.value.path}.resources${remark})` };
+  };
   reportContainers(object, pod, problem, {
     why: "Without requests the scheduler overcommits nodes; without limits a container can starve its neighbours.",
     fix: "set them in resources of the container or pod, or as defaults in a LimitRange of the namespace",
     reporter,
   });
+  if (uncertain.length === 0) return;
+  const message = pod.containers.some((container) => lacking(container).omitted.length > 0)
+    ? "may have containers without requests or limits. These LimitRanges may set them, but are not fully known:"
+    : "may exceed the bounds of these LimitRanges, which are not fully known:";
+  reporter.reportUndetermined(object, `${title(object)} ${message}`, uncertain);
 }
 
-/**
- * Whether the container or its pod sets a quantity; a limit without a request is also the request. An unknown quantity
- * counts as set and is noted.
- */
-function isQuantitySet(holders: readonly Value[], quantity: Quantity): boolean {
-  const [kind = "", unit = ""] = quantity.split(".");
-  const lists = kind === "requests" ? ["requests", "limits"] : ["limits"];
-  const fields = holders.flatMap((holder) => lists.map((list) => holder.get("resources", list, unit)));
-  return fields.some((field) => field.isSet && !field.isUnknown) || fields.some((field) => field.exists(true));
+function reportConflicts(
+  object: KubernetesObject,
+  ofPod: Resources,
+  containers: ReadonlyMap<ContainerOf, Resources>,
+  ranges: readonly Bounds[],
+  reporter: Reporter,
+): void {
+  const conflicts = [
+    ...ownConflicts(ofPod),
+    ...podConflicts(ofPod, containers),
+    ...[...containers].flatMap(([container, own]) =>
+      [...ownConflicts(own), ...ranges.flatMap((range) => [...rangeConflicts(own, range)])].map((conflict) => ({
+        ...conflict,
+        container,
+      })),
+    ),
+  ];
+  reporter.reportEach(object, conflicts, (some) => ({
+    message: `${title(object)} has requests or limits that the API server will reject:`,
+    details: some.map(({ text }) => text),
+    why: "The update fails, or the workload never gets a pod.",
+    fix: "use quantities such as 500m or 512Mi, with each request at most its limit, and both within the LimitRange",
+  }));
+}
+
+const parts = {
+  "requests.cpu": ["requests", "cpu"],
+  "requests.memory": ["requests", "memory"],
+  "limits.cpu": ["limits", "cpu"],
+  "limits.memory": ["limits", "memory"],
+} as const;
+
+function amountOf(resources: Resources, quantity: Quantity): Amount | undefined {
+  const [list, resource] = parts[quantity];
+  return list === "requests" ? requestOf(resources, resource) : resources.limits.get(resource);
+}
+
+/** An unknown or invalid amount counts, and is reported as such. */
+function isPositive(resources: Resources, quantity: Quantity): boolean {
+  const amount = amountOf(resources, quantity);
+  return amount !== undefined && amount.size !== 0;
+}
+
+/** Whether a container or pod sets a quantity, or may in an unknown list. */
+function isSet(quantity: Quantity, resources: Resources, holder: Value): boolean {
+  const isUnknown = (list: string) => holder.get("resources", list).isUnknown;
+  return isPositive(resources, quantity) || isUnknown(parts[quantity][0]) || isUnknown("limits");
 }

@@ -7,7 +7,7 @@ import { containsUnknown, isPlainObject, isSecret, withoutProxy } from "./proper
 import { Notes, Value } from "./value.ts";
 
 /** Components whose objects the provider renders. It renders none while its settings or their inputs are unknown. */
-const renderedTypes = /^kubernetes:(yaml|kustomize|helm\.sh)(\/v\d)?:(ConfigFile|ConfigGroup|Directory|Chart)$/;
+export const renderedTypes = /^kubernetes:(yaml|kustomize|helm\.sh)(\/v\d)?:(ConfigFile|ConfigGroup|Directory|Chart)$/;
 
 /** The inputs of the resources that will have no outputs. */
 export class PreviewInputs {

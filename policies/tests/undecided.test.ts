@@ -5,7 +5,7 @@ import { adopted, records } from "./adopting.ts";
 import { inShop, just, podWith, usePack } from "./checking.ts";
 import { unknownObject, unknownText } from "./engine.ts";
 import { app, denyAll, namespace, policy, stackWithout, tcp, validStack, workload } from "./network-support.ts";
-import { containing, resource, restrictedContainer } from "./support.ts";
+import { containing, resource, restrictedContainer, type Json } from "./support.ts";
 
 const { analyze, verdicts } = usePack();
 const unknownSpec = inShop("core/v1:Pod", { spec: unknownObject });
@@ -45,6 +45,56 @@ test("a chart without objects may have the missing default-deny", async () => {
   const open = [namespace("shop"), workload("shop", "web")];
   expect(await verdicts(open, just("network"))).toContain("mandatory default-deny");
   expect(await verdicts([...open, emptyChart], just("network"))).toEqual(["advisory unknown", "advisory unknown"]);
+});
+
+describe("an object that the pack cannot see", () => {
+  const web = (spec: Json = {}, container: Json = {}) =>
+    inShop("apps/v1:Deployment", {
+      spec: {
+        replicas: 2,
+        selector: app("web"),
+        template: {
+          metadata: { labels: { app: "web" } },
+          spec: { serviceAccountName: "web", containers: [{ ...restrictedContainer, ...container }], ...spec },
+        },
+      },
+    });
+  const budget = (spec: Json) => inShop("policy/v1:PodDisruptionBudget", { spec: { selector: app("web"), ...spec } });
+  const variable = (name: string) => web({}, { env: [{ name, value: "web-tls" }] });
+  const group = resource("kubernetes:yaml/v2:ConfigGroup", {});
+  const mixedList = resource("kubernetes:core/v1:List", { items: unknownObject });
+  const podList = resource("kubernetes:core/v1:PodList", { items: unknownObject });
+  const service = resource("kubernetes:core/v1:Service", {});
+  const blocks = async (stack: readonly Resource[], config: KubernetesPoliciesArgs) =>
+    (await analyze(stack, config)).some(({ level }) => level === "mandatory");
+
+  test.each([
+    ["requests-and-limits", web()],
+    ["service-account-token", web()],
+    ["pod-disruption-budget", web()],
+    ["plain-secrets", variable("TLS_SECRET")],
+  ] as const)("may be what %s misses, if the resource can hold its kind", async (name, object) => {
+    for (const hiding of [group, emptyChart, mixedList])
+      expect(await verdicts([object, hiding], just(name))).toEqual(["advisory unknown", "advisory unknown"]);
+    expect(await blocks([object, podList, service], just(name))).toBe(true);
+  });
+
+  test.each([
+    ["requests-and-limits", [web({}, { resources: { limits: { cpu: "0" } } })]],
+    ["service-account-token", [web({ automountServiceAccountToken: true })]],
+    ["service-account-token", [web(), inShop("core/v1:ServiceAccount", {})]],
+    ["plain-secrets", [variable("PASSWORD")]],
+  ] as const)("cannot repair every violation of %s (%#)", async (name, stack) => {
+    expect(await blocks([...stack, group], just(name))).toBe(true);
+  });
+
+  test("may add the pods that a budget needs to allow an eviction", async () => {
+    const config = just("pod-disruption-budget");
+    const found = (spec: Json) => verdicts([web(), budget(spec), group], config);
+    expect(await found({ minAvailable: 2 })).toEqual(["advisory unknown", "advisory unknown"]);
+    expect(await found({ maxUnavailable: 0 })).toContain("advisory blocked-drain");
+    expect(await found({ maxUnavailable: 1 })).toEqual(["advisory unknown"]);
+  });
 });
 
 test("an unknown namespace is reported if it decides the standard", async () => {

@@ -15,14 +15,27 @@ const blockedDrain = {
   why: "A node with such a pod cannot be drained, so node upgrades and scale-downs hang.",
 } as const;
 
-/** Reports budgets that allow no eviction even while all their pods are ready. */
-export function checkDrains(objects: readonly KubernetesObject[], replicas: Replicas, reporter: Reporter): void {
+/**
+ * Reports budgets that allow no eviction even while all their pods are ready.
+ * @param hidden the resources that may hide more pods or autoscalers
+ */
+export function checkDrains(
+  objects: readonly KubernetesObject[],
+  replicas: Replicas,
+  hidden: readonly string[],
+  reporter: Reporter,
+): void {
   const complete = applyPatches(objects).filter(({ partial, namespace }) => !partial && namespace !== undefined);
   for (const ofNamespace of groupBy(complete, ({ namespace }) => namespace).values())
-    checkNamespace(ofNamespace, replicas, reporter);
+    checkNamespace(ofNamespace, replicas, hidden, reporter);
 }
 
-function checkNamespace(objects: readonly KubernetesObject[], replicas: Replicas, reporter: Reporter): void {
+function checkNamespace(
+  objects: readonly KubernetesObject[],
+  replicas: Replicas,
+  hidden: readonly string[],
+  reporter: Reporter,
+): void {
   const budgets = objects.filter(
     ({ kind, value }) => kind === "PodDisruptionBudget" && value.get("spec", "selector").isSet,
   );
@@ -40,9 +53,12 @@ function checkNamespace(objects: readonly KubernetesObject[], replicas: Replicas
     for (const { selectedBy } of certain) selectedBy.push(title(budget));
     const minimums = certain.length < selected.length ? [] : certain.map(({ object }) => replicas.minimumOf(object));
     const cause = causeOf(budget.value.get("spec"), minimums);
-    if (cause === undefined) {
+    // More pods cannot help a budget that allows no eviction whatever their number.
+    const mayHaveMorePods = hidden.length > 0 && causeOf(budget.value.get("spec"), []) === undefined;
+    if (cause === undefined || mayHaveMorePods) {
       const limits = ["minAvailable", "maxUnavailable"].map((key) => budget.value.get("spec", key));
       const unknown = limits.filter(({ isUnknown }) => isUnknown).map(({ path }) => path);
+      if (cause !== undefined) unknown.push(...hidden);
       if (unknown.length > 0)
         reporter.reportUndetermined(
           budget,

@@ -4,6 +4,7 @@ import { Reporter, type PolicyFacts } from "../crossguard/report.ts";
 import { resourcePolicy } from "../crossguard/resource-policy.ts";
 import { matches, schemaOf, type Settings } from "../crossguard/settings.ts";
 import { byCluster } from "../crossguard/stack-policy.ts";
+import { hidingPlacesOf } from "../crossguard/unread.ts";
 import { checkedObjectsOf } from "../kubernetes/custom-pods.ts";
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import { createsPods } from "../kubernetes/pods.ts";
@@ -61,8 +62,9 @@ export function plainSecrets(shared: SharedExemptions): PackPolicy {
       const reporter = new Reporter<PlainSecretsSettings>(facts, args.getConfig(), shared, sink);
       for (const resources of byCluster(args.resources, reporter)) {
         const secrets = new SecretObjects(resources);
+        const hidden = hidingPlacesOf(resources, ["Secret"]);
         for (const object of resources.filter(({ urn }) => waiting.has(urn)).flatMap(checkedObjectsOf))
-          reportUnlessNames(object, secrets, reporter);
+          reportUnlessNames(object, secrets, hidden, reporter);
       }
     },
   };
@@ -71,12 +73,18 @@ export function plainSecrets(shared: SharedExemptions): PackPolicy {
 function reportUnlessNames(
   object: KubernetesObject,
   secrets: SecretObjects,
+  hidden: readonly string[],
   reporter: Reporter<PlainSecretsSettings>,
 ): void {
   for (const entry of namedValuesOf(object, visiblePod(object, reporter))) {
     const what = secretIn(entry, reporter.settings);
     if (what === undefined || !mayNameSecretObject(entry, reporter.settings)) continue;
-    if (!secrets.has(entry.value.content() ?? "", object.namespace)) report(object, entry, what, reporter);
+    if (secrets.has(entry.value.content() ?? "", object.namespace)) continue;
+    if (hidden.length === 0) report(object, entry, what, reporter);
+    else {
+      const message = `${title(object)} has ${what} in plain text (${entry.value.path}), unless it names a Secret of:`;
+      reporter.reportUndetermined(object, message, hidden);
+    }
   }
 }
 

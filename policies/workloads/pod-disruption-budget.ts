@@ -3,11 +3,12 @@ import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import type { Reporter } from "../crossguard/report.ts";
 import { schemaOf } from "../crossguard/settings.ts";
 import { stackPolicy } from "../crossguard/stack-policy.ts";
+import { hidingPlacesOf } from "../crossguard/unread.ts";
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import { podTemplateOf } from "../kubernetes/pods.ts";
 import { readSelector, selects, type Selector } from "../network/selector.ts";
 import { checkDrains } from "./blocked-drain.ts";
-import { isReplicated, Replicas, type Minimum } from "./replicas.ts";
+import { isReplicated, Replicas, scalingKinds, type Minimum } from "./replicas.ts";
 
 /** Without a budget, draining nodes may evict all replicas at the same time. */
 export function podDisruptionBudget(shared: SharedExemptions): PackPolicy {
@@ -20,21 +21,28 @@ export function podDisruptionBudget(shared: SharedExemptions): PackPolicy {
       validate: (objects, reporter, resources) => {
         const replicas = new Replicas(resources);
         const budgets = objects.filter(({ kind }) => kind === "PodDisruptionBudget").map(readBudget);
+        const hidden = hidingPlacesOf(resources, ["PodDisruptionBudget"]);
         for (const object of objects) {
           if (!isReplicated(object)) continue;
           const candidates = budgets.filter(({ namespace }) => {
             return namespace === undefined || object.namespace === undefined || namespace === object.namespace;
           });
-          validate(object, replicas.minimumOf(object), candidates, reporter);
+          validate(object, replicas.minimumOf(object), candidates, hidden, reporter);
         }
-        checkDrains(objects, replicas, reporter);
+        checkDrains(objects, replicas, hidingPlacesOf(resources, scalingKinds), reporter);
       },
     },
     shared,
   );
 }
 
-function validate(object: KubernetesObject, minimum: Minimum, candidates: readonly Budget[], reporter: Reporter): void {
+function validate(
+  object: KubernetesObject,
+  minimum: Minimum,
+  candidates: readonly Budget[],
+  hidden: readonly string[],
+  reporter: Reporter,
+): void {
   const replicas = object.value.get("spec", "replicas");
   const count = replicas.integer() ?? 1;
   const labels = podTemplateOf(object)?.metadata.get("labels");
@@ -53,6 +61,7 @@ function validate(object: KubernetesObject, minimum: Minimum, candidates: readon
     ...(isLabelUnknown && candidates.length > 0 ? [labels.path] : []),
     ...candidates.filter(({ isCertain }) => !isCertain).map((budget) => budget.title),
     ...(object.namespace === undefined && fitting.length > 0 ? ["metadata.namespace"] : []),
+    ...hidden,
   ];
   if (unknowns.length > 0) {
     const message = `${title(object)} may have several replicas without a PodDisruptionBudget. It depends on:`;

@@ -19,6 +19,9 @@ const replicatedKinds = new Set([
   "DeploymentConfig",
 ]);
 
+/** The kinds that decide how many pods a budget selects. */
+export const scalingKinds: readonly string[] = [...replicatedKinds, "Pod", "HorizontalPodAutoscaler", "ScaledObject"];
+
 export function isReplicated({ kind, partial, template }: KubernetesObject): boolean {
   return replicatedKinds.has(kind) && !partial && !template?.spec.isPartial;
 }

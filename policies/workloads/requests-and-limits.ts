@@ -3,6 +3,7 @@ import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import type { Reporter } from "../crossguard/report.ts";
 import { schemaOf, type Settings } from "../crossguard/settings.ts";
 import { stackPolicy } from "../crossguard/stack-policy.ts";
+import { hidingPlacesOf } from "../crossguard/unread.ts";
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import type { Value } from "../kubernetes/value.ts";
 import { reportContainers, type Problem } from "./container-policy.ts";
@@ -33,12 +34,13 @@ export function requestsAndLimits(shared: SharedExemptions): PackPolicy {
       configSchema: schemaOf({
         required: { type: "array", items: { type: "string", enum: [...quantities] }, description: "Default: all four" },
       }),
-      validate: (objects, reporter) => {
+      validate: (objects, reporter, resources) => {
         const ranges = new LimitRanges(objects);
+        const hidden = hidingPlacesOf(resources, ["LimitRange"]);
         for (const object of objects) {
           if (object.kind === "LimitRange") reporter.reportMalformed(object);
           const pod = visiblePod(object, reporter);
-          if (pod !== undefined) validate(object, pod, ranges.defaultsIn(object.namespace), reporter);
+          if (pod !== undefined) validate(object, pod, ranges.defaultsIn(object.namespace), hidden, reporter);
         }
       },
     },
@@ -50,6 +52,7 @@ function validate(
   object: KubernetesObject,
   pod: VisiblePod,
   { certain, uncertain }: Defaults,
+  hidden: readonly string[],
   reporter: Reporter<RequestsAndLimitsSettings>,
 ): void {
   const { required = quantities } = reporter.settings;
@@ -70,9 +73,10 @@ function validate(
     );
     return { zero, omitted };
   };
+  const undecided = [...uncertain, ...hidden];
   const problem = (container: ContainerOf): Problem | undefined => {
     const { zero, omitted } = lacking(container);
-    const values = uncertain.length > 0 ? zero : [...zero, ...omitted];
+    const values = undecided.length > 0 ? zero : [...zero, ...omitted];
     if (values.length === 0) return undefined;
     const remark = zero.length > 0 ? "; 0 means none" : "";
     return { values, text: (some) => `has no ${some.join(", ")} (${container.value.path}.resources${remark})` };
@@ -82,11 +86,14 @@ function validate(
     fix: "set them in resources of the container or pod, or as defaults in a LimitRange of the namespace",
     reporter,
   });
-  if (uncertain.length === 0) return;
-  const message = pod.containers.some((container) => lacking(container).omitted.length > 0)
-    ? "may have containers without requests or limits. These LimitRanges may set them, but are not fully known:"
-    : "may exceed the bounds of these LimitRanges, which are not fully known:";
-  reporter.reportUndetermined(object, `${title(object)} ${message}`, uncertain);
+  if (undecided.length > 0 && pod.containers.some((container) => lacking(container).omitted.length > 0)) {
+    const message =
+      "may have containers without requests or limits. These LimitRanges may set them, but are not fully known:";
+    reporter.reportUndetermined(object, `${title(object)} ${message}`, undecided);
+  } else if (uncertain.length > 0) {
+    const message = "may exceed the bounds of these LimitRanges, which are not fully known:";
+    reporter.reportUndetermined(object, `${title(object)} ${message}`, uncertain);
+  }
 }
 
 function reportConflicts(

@@ -3,6 +3,7 @@ import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import type { Reporter } from "../crossguard/report.ts";
 import { schemaOf } from "../crossguard/settings.ts";
 import { stackPolicy } from "../crossguard/stack-policy.ts";
+import { hidingPlacesOf } from "../crossguard/unread.ts";
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import { visiblePod, type VisiblePod } from "./containers.ts";
 import { accountOf, ServiceAccounts } from "./service-accounts.ts";
@@ -15,8 +16,8 @@ export function serviceAccountToken(shared: SharedExemptions): PackPolicy {
       description: "Pods mount no token for the Kubernetes API.",
       severity: "medium",
       configSchema: schemaOf(),
-      validate: (objects, reporter) => {
-        const accounts = new ServiceAccounts(objects);
+      validate: (objects, reporter, resources) => {
+        const accounts = new ServiceAccounts(objects, hidingPlacesOf(resources, ["ServiceAccount"]));
         for (const object of objects) {
           if (object.kind === "ServiceAccount") reporter.reportMalformed(object);
           const pod = visiblePod(object, reporter);

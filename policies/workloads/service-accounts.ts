@@ -19,8 +19,11 @@ interface Account {
 /** The ServiceAccounts of a stack, and the patches of others, such as `default`. */
 export class ServiceAccounts {
   private readonly accounts: readonly Account[];
+  private readonly hidden: readonly string[];
 
-  constructor(objects: readonly KubernetesObject[]) {
+  /** @param hidden the resources that may hide more accounts */
+  constructor(objects: readonly KubernetesObject[], hidden: readonly string[] = []) {
+    this.hidden = hidden;
     this.accounts = objects.filter(({ kind }) => kind === "ServiceAccount").flatMap(readAccount);
   }
 
@@ -35,11 +38,13 @@ export class ServiceAccounts {
     const isCreatedHere = certain.some(({ isPatch }) => !isPatch);
     const uncertain = possible.filter((each) => !certain.includes(each) && (each.isPatch || !isCreatedHere));
     const answers = new Set([...effective, ...uncertain].map(({ mounts }) => mounts));
-    if (effective.length === 0) answers.add(name === undefined ? "unknown" : true);
+    // A hidden account matters only if the stack shows none of this name.
+    const hidden = effective.length === 0 ? this.hidden : [];
+    if (effective.length === 0) answers.add(name === undefined || hidden.length > 0 ? "unknown" : true);
     const [only] = answers;
     return {
       mounts: answers.size === 1 && only !== undefined ? only : "unknown",
-      accounts: [...effective, ...uncertain].map((each) => each.title),
+      accounts: [...[...effective, ...uncertain].map((each) => each.title), ...hidden],
     };
   }
 }

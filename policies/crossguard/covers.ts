@@ -20,7 +20,7 @@ export function covers(
     fits(exemption.namespace, [namespace, ...spellingsOfName(names.patternOf(namespace))]) &&
     fits(exemption.name, [subject.name, ...spellingsOfName(namePatternOf(subject))]) &&
     fits(exemption.container, [container?.name]) &&
-    (fits(exemption.value, [value]) || matchesSpelling?.(exemption.value ?? "*") === true) &&
+    (matchesSpelling?.(exemption.value ?? "*") ?? fits(exemption.value, [value])) &&
     (exemption.images?.some((pattern) => image !== undefined && matchesImage(pattern, image)) ?? true)
   );
 }

@@ -7,10 +7,7 @@ export function matchesImage(pattern: string, image: string): boolean {
   const reference = parseImage(image);
   const version = image.slice(reference.name.length);
   const versions = version === "" || version === ":latest" ? ["", ":latest"] : [version];
-  return matchesAny(
-    pattern,
-    spellingsOf(reference).flatMap((name) => versions.map((each) => name + each)),
-  );
+  return matchesAny(pattern, [image, ...spellingsOf(reference).flatMap((name) => versions.map((each) => name + each))]);
 }
 
 export function matchesRepository(pattern: string, image: string): boolean {
@@ -21,13 +18,35 @@ export function matchesRepository(pattern: string, image: string): boolean {
 export function isFrom(registry: string, image: string): boolean {
   const spellings = spellingsOf(parseImage(image));
   // A wildcard for hosts, such as `acme*`, must not admit the users of Docker Hub with such a name.
-  const candidates = /^[^/]*\*/.test(registry) ? spellings.filter(hasHost) : spellings;
-  return matchesAny(registry, candidates) || matchesAny(registry.replace(/\/?$/, "/*"), candidates);
+  const hosted = spellings.filter(hasHost);
+  const candidates = /^[^/]*\*/.test(registry) ? hosted : spellings;
+  // The entry `ubuntu` is the official image, not the user of Docker Hub with that name.
+  const below = registry.includes("/") ? candidates : hosted;
+  return (
+    matchesAny(registry, candidates, matchesByHost) || matchesAny(registry.replace(/\/?$/, "/*"), below, matchesByHost)
+  );
 }
 
-function matchesAny(pattern: string, texts: readonly string[]): boolean {
+/** By default, a pattern that does not start with a host, such as `*nginx*`, may match across the whole name. */
+function matchesAny(
+  pattern: string,
+  texts: readonly string[],
+  fits: (pattern: string, text: string) => boolean = hasHost(pattern) ? matchesByHost : matches,
+): boolean {
   const usual = withUsualHost(pattern);
-  return texts.some((text) => matches(pattern, text) || matches(usual, text));
+  return texts.some((text) => fits(pattern, text) || fits(usual, text));
+}
+
+/** Matches the host and the path separately, because anyone can put the name of a trusted host into a path. */
+function matchesByHost(pattern: string, text: string): boolean {
+  const [hostPattern, pathPattern] = splitAtHost(pattern);
+  const [host, path] = splitAtHost(text);
+  return matches(hostPattern, host) && matches(pathPattern, path);
+}
+
+function splitAtHost(name: string): readonly [host: string, path: string] {
+  const slash = name.indexOf("/");
+  return slash < 0 ? [name, ""] : [name.slice(0, slash), name.slice(slash)];
 }
 
 function spellingsOf({ name, repository }: ImageReference): readonly string[] {

@@ -50,10 +50,34 @@ test.each([
   ["acme*", "acme-fans/app:1", false],
   ["registry.*", "nginx:1", false],
   ["*.docker.io", "index.docker.io/acme/app:1", true],
+  ["*.gcr.io", "eu.gcr.io/x/y:1", true],
+  ["*.gcr.io", "example.com/x.gcr.io/y:1", false],
+  ["*.gcr.io", "example.com/x.gcr.io:1", false],
+  ["*.gcr.io/y", "example.com/x.gcr.io/y:1", false],
+  ["*.gcr.io/*/y", "eu.gcr.io/a/b/y:1", true],
+  ["*/acme", "example.com/other/acme/y:1", false],
+  ["*", "nginx:1", true],
+  ["ubuntu", "ubuntu/squid:1", false],
+  ["ubuntu/", "ubuntu/squid:1", true],
+  ["docker.io/ubuntu", "ubuntu/squid:1", true],
   ["docker.io/library/*", "docker.io/acme/nginx:1", false],
   ["docker.io/acme", "docker.io/library/acme/app:1", false],
 ])("%s and %s: allowed is %s", (registry, image, isAllowed) => {
   expect(blocking(running(image), allowing(registry))).toEqual(isAllowed ? [] : ["allowed-registries"]);
+});
+
+test.each([
+  ["*.gcr.io/*", "eu.gcr.io/x/y", true],
+  ["*.gcr.io/*", "example.com/x.gcr.io/y", false],
+  ["*", "example.com/team/app", true],
+  ["*/app:*", "example.com/team/app:latest", true],
+  ["*nginx*", "example.com/team/nginx", true],
+  ["my.app:*", "my.app:latest", true],
+])("an exemption for %s and %s: covered is %s", (pattern, image, isCovered) => {
+  for (const exemption of [{ images: [pattern] }, { value: pattern }])
+    expect(blocking(running(image), just("image-tag", {}, { list: [exemption] }))).toEqual(
+      isCovered ? [] : ["image-tag"],
+    );
 });
 
 test.each<[string, (image: string) => Json]>([

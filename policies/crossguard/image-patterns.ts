@@ -5,8 +5,8 @@ import { matches } from "./settings.ts";
 /** Whether a pattern matches a whole reference, in which a missing tag is `latest`. */
 export function matchesImage(pattern: string, image: string): boolean {
   const reference = parseImage(image);
-  const version = image.slice(reference.name.length);
-  const versions = version === "" || version === ":latest" ? ["", ":latest"] : [version];
+  const { tag = "latest", digest } = reference;
+  const versions = tag === "latest" && digest === undefined ? ["", ":latest"] : [image.slice(reference.name.length)];
   return matchesAny(pattern, [image, ...spellingsOf(reference).flatMap((name) => versions.map((each) => name + each))]);
 }
 

@@ -17,8 +17,9 @@ export function parseImage(image: string): ImageReference {
   return {
     name,
     repository: full.replace(/^docker\.io\/(?=[^/]*$)/, "docker.io/library/"),
-    tag: hasTag ? named.slice(colon + 1) : undefined,
-    digest,
+    // An empty tag or digest, as an unset variable leaves it, pins nothing.
+    tag: (hasTag && named.slice(colon + 1)) || undefined,
+    digest: digest || undefined,
   };
 }
 

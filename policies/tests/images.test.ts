@@ -96,3 +96,8 @@ test.each<[string, (image: string) => Json]>([
     }),
   ).toEqual([]);
 });
+
+test.each(["own.example/x:", "own.example/x@", "own.example/x:@"])("%s is an image without a tag", (image) => {
+  expect(blocking(running(image), just("image-tag"))).toEqual(["image-tag"]);
+  expect(blocking(running(image), just("image-tag", {}, { list: [{ images: ["own.example/x"] }] }))).toEqual([]);
+});

@@ -117,6 +117,16 @@ describe("secret values", () => {
     ],
   ])("%j is harmless under any name", (text) => expect(isHarmless(text)).toBe(true));
 
+  test.each([
+    ...["key.json", "secrets/tls.key", "../token", "~/.aws/credentials", "/token", "/k8s/secrets/database/password1"],
+    ...["/run/secrets/oauth2ClientSecret", "/Users/me/secrets/oauth2Token", "/MyApp/Production/DatabasePassword"],
+  ])("%j is a path", (text) => expect(isHarmless(text)).toBe(true));
+
+  test.each([
+    ...["/JalrXUtnFEMI/K7MDENG/bPxRfiCYzQ3h8sLk2a", "/JalrXUtnFEMIxK7MDENGxbPxRfiCYzQ3h8sLk2a"],
+    ...["hunter.two", "admin/hunter2", "p@ss.key"],
+  ])("%j is not a path", (text) => expect(isHarmless(text)).toBe(false));
+
   test.each(["hunter2", "123456", "prefix-$(A)", "a/b+c==", "yes please", "пароль"])("%j may be a secret", (text) =>
     expect(isHarmless(text)).toBe(false),
   );

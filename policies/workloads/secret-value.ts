@@ -20,9 +20,26 @@ export function isHarmless(text: string): boolean {
   return (
     !isLiteral(text) ||
     /^(true|false|yes|no|on|off|none|null|enabled|disabled|\d{1,2})$/i.test(text) ||
-    // A file path, a URL, or a reference into a secret store.
-    /^(\/|\.\/|~\/)[\w./-]+$/.test(text) ||
+    isPath(text) ||
+    // A URL, or a reference into a secret store.
     /^([a-z][a-z0-9+.-]{0,30}:\/\/|vault:|arn:)\S+$/i.test(text)
+  );
+}
+
+/** Only known extensions count, because passwords and tokens contain dots too. */
+const fileExtension = /\.(json|ya?ml|toml|ini|conf|properties|txt|pem|key|crt|p8|p12|pfx|jks|keytab)$/;
+
+function isPath(text: string): boolean {
+  if (!/^(~\/)?[\w./-]+$/.test(text)) return false;
+  return /^(~|\.{0,2})\/./.test(text) ? !isBase64Key(text) : fileExtension.test(text);
+}
+
+/** One in 64 keys in Base64 starts with a slash. Unlike a path, it rarely goes on with a word and another slash. */
+function isBase64Key(text: string): boolean {
+  return (
+    /^[A-Za-z\d/]{24,}$/.test(text) &&
+    [/[a-z]/, /[A-Z]/, /\d/].every((characters) => characters.test(text)) &&
+    !/^\/[A-Z]?[a-z]{2,}\d*\//.test(text)
   );
 }
 

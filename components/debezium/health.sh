@@ -7,7 +7,7 @@
 # POD_IP     address under which the other workers know it
 # CONNECTOR  name of the connector
 # STATE      folder of the files that the probes keep; it outlives a restart of the container
-# LOGS       folder of the log files problems.log and snapshot.log
+# LOGS       folder of the log files problems.log, snapshot.log and pauses.log
 # SOCKETS    folder of the kernel's lists of connections, tcp and tcp6
 # DATABASE_PORT  port of the database, as the connector connects to it
 
@@ -83,9 +83,13 @@ stalled() {
   [ "$(silence)" -ge "$patience" ]
 }
 
-# Whether a blocking snapshot was requested and never began, as in a deadlock of Debezium before 3.6.
+# Whether streaming is paused while no snapshot runs, as in a deadlock of Debezium before 3.6.
 deadlocked() {
-  stalled && tail -n 1 "$LOGS/snapshot.log" 2>/dev/null | grep -q "Requested 'BLOCKING' snapshot"
+  steps='Context created|Streaming will now pause|Streaming resumed|Starting snapshot|Snapshot ended|Error while executing'
+  case $(grep -Eos "$steps" "$LOGS/pauses.log" | tail -n 2 | tr '\n' ,) in
+    *'will now pause,' | 'Starting snapshot,Snapshot ended,' | *'Error while executing,') stalled ;;
+    *) return 1 ;;
+  esac
 }
 
 # exception STATUS: the first line of the stack trace in a connector's status, and the last cause in it.

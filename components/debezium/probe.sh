@@ -8,7 +8,7 @@ restart() {
   echo "$1: the worker restarts" >>"$CONTAINER_LOG"
   # The next probe must not find the reason again.
   : >"$problems"
-  : >"$LOGS/snapshot.log"
+  : >"$LOGS/pauses.log"
   kill -KILL "$(cat "$PROCESS")"
   exit 0
 }

@@ -52,25 +52,36 @@ describe("a worker's process", () => {
     expect(read("problems.log")).toBe("");
   });
 
-  test("ends when a blocking snapshot has not begun after a minute, but not when it is slow", async () => {
-    const log = (text: string) =>
-      appendFileSync(path.join(folder, "snapshot.log"), `2026-01-01 00:00:00,000 ${text}\n`);
-    const probeTwice = async (seconds: number) => {
-      await run("probe.sh");
-      elapse(seconds);
-      await run("probe.sh");
-    };
-    log("Requested 'BLOCKING' snapshot of data collections");
-    log("Snapshot step 1 - Preparing");
-    await probeTwice(600);
-    log("Requested 'BLOCKING' snapshot of data collections");
-    await probeTwice(59);
+  /** Probes until just before the end of the first minute without progress, with these lines in the log. */
+  async function stallAfter(steps: readonly string[]): Promise<void> {
+    writeFileSync(path.join(folder, "pauses.log"), steps.map((step) => `2026-01-01 00:00:00,000 ${step}\n`).join(""));
+    await run("probe.sh");
+    elapse(59);
+    await run("probe.sh");
     expect(runs()).toBe(true);
-    await probeTwice(1);
-    expect(await killed()).toBe("SIGKILL");
-    expect(logged()).toBe("a blocking snapshot did not begin: the worker restarts\n");
-    expect(read("snapshot.log")).toBe("");
-  });
+    elapse(1);
+  }
+  const [pause, starting, ended] = ["Streaming will now pause", "Starting snapshot", "Snapshot ended with a result"];
+
+  test.each([[[pause]], [[pause, starting, ended]], [[pause, starting, "Error while executing requested snapshot"]]])(
+    "ends when streaming stays paused without a snapshot, after %j",
+    async (steps) => {
+      await stallAfter(steps);
+      await run("probe.sh");
+      expect(await killed()).toBe("SIGKILL");
+      expect(logged()).toBe("a blocking snapshot did not begin: the worker restarts\n");
+      expect(read("pauses.log")).toBe("");
+    },
+  );
+
+  test.each([[[pause, starting]], [[starting, ended, "Streaming resumed"]], [[starting, "Context created", ended]]])(
+    "is only not ready when nothing gets through after %j",
+    async (steps) => {
+      await stallAfter(steps);
+      expect((await run("probe.sh")).code).toBe(1);
+      expect(logged()).toBe("");
+    },
+  );
 
   /** The kernel's list of connections, with one to the port after so many retransmissions. */
   const connect = (file: string, repeated: number, port = 5432, state = "01") => {

@@ -195,7 +195,8 @@ ConfigMap nx-search/nx-debezium:
         "max.batch.size": "2048",
         "topic.creation.default.replication.factor": "3",
         "topic.creation.default.partitions": "3",
-        "topic.creation.default.compression.type": "producer"
+        "topic.creation.default.compression.type": "producer",
+        "poll.interval.ms": "50"
       }
     other: |
       {
@@ -233,12 +234,13 @@ ConfigMap nx-search/nx-debezium:
         "max.batch.size": "2048",
         "topic.creation.default.replication.factor": "3",
         "topic.creation.default.partitions": "3",
-        "topic.creation.default.compression.type": "producer"
+        "topic.creation.default.compression.type": "producer",
+        "poll.interval.ms": "50"
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: 26ecaa069ad116d1533356af44caed75a0c204b8398a6e3d4f4861ec0a773793
-    other: 9fff712c186af194c6df58a64d0f54669000a6b1b39542c36d6ecd6fdd30b4c4
+    production: 3a16b0e0c7ecc6bfd48c814970a7b5a6d1effd36151953c8675a9df1550baa62
+    other: 712b0eb59c4efafe82b543aa7f63650efa3cc0a3219deeb77cabfa980920a995
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m
@@ -266,8 +268,8 @@ Job nx-persistent/nx-postgresql-cdc-init:
       node.kubernetes.io/pool: default
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    production: f977b6f6353023c6f3a938bfba45d765cff7602ae140bd0f3a09036ea15e2535
-    other: 6cd219134a580f941bac7adf1b935cf9b748be06f825557131f756012a19bcbc
+    production: d5ef4ce1c106e1fb5956775174e81f6b54aae3c0f8eb66af991b5be7365e6496
+    other: 4582239f7f4857b20ca692a084c2b35c79a11479fecadaa4fcee03f1e9d63410
   spec.template.spec.containers[register].image:
     production: quay.io/debezium/connect:3.7.1.Final
     other: local.bana/maven-debezium-connect:3.7.1

@@ -36,7 +36,8 @@ ConfigMap nx-search/nx-debezium:
         "max.batch.size": "2048",
         "topic.creation.default.replication.factor": "3",
         "topic.creation.default.partitions": "3",
-        "topic.creation.default.compression.type": "producer"
+        "topic.creation.default.compression.type": "producer",
+        "poll.interval.ms": "50"
       }
     other: |
       {
@@ -74,7 +75,8 @@ ConfigMap nx-search/nx-debezium:
         "max.batch.size": "2048",
         "topic.creation.default.replication.factor": "3",
         "topic.creation.default.partitions": "3",
-        "topic.creation.default.compression.type": "producer"
+        "topic.creation.default.compression.type": "producer",
+        "poll.interval.ms": "50"
       }
 Deployment nx-search/nx-debezium:
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
@@ -104,8 +106,8 @@ Job nx-persistent/nx-postgresql-cdc-init:
       node.kubernetes.io/pool: default
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    staging: f977b6f6353023c6f3a938bfba45d765cff7602ae140bd0f3a09036ea15e2535
-    other: 6cd219134a580f941bac7adf1b935cf9b748be06f825557131f756012a19bcbc
+    staging: d5ef4ce1c106e1fb5956775174e81f6b54aae3c0f8eb66af991b5be7365e6496
+    other: 4582239f7f4857b20ca692a084c2b35c79a11479fecadaa4fcee03f1e9d63410
   spec.template.spec.containers[register].image:
     staging: debezium/connect:3.0.0.Final
     other: local.bana/maven-debezium-connect:3.0

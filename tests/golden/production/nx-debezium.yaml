@@ -163,8 +163,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: 9fff712c186af194c6df58a64d0f54669000a6b1b39542c36d6ecd6fdd30b4c4
-    other: 26ecaa069ad116d1533356af44caed75a0c204b8398a6e3d4f4861ec0a773793
+    staging: 712b0eb59c4efafe82b543aa7f63650efa3cc0a3219deeb77cabfa980920a995
+    other: 3a16b0e0c7ecc6bfd48c814970a7b5a6d1effd36151953c8675a9df1550baa62
   spec.template.spec.containers[debezium].image:
     staging: debezium/connect:3.0.0.Final
     other: quay.io/debezium/connect:3.7.1.Final

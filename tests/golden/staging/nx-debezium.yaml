@@ -144,11 +144,12 @@ ConfigMap nx-search/nx-debezium:
         "max.batch.size": "2048",
         "topic.creation.default.replication.factor": "3",
         "topic.creation.default.partitions": "3",
-        "topic.creation.default.compression.type": "producer"
+        "topic.creation.default.compression.type": "producer",
+        "poll.interval.ms": "50"
       }
-    health.sh: components/debezium/health.sh 98f0e15e8f20
-    log4j.properties: components/debezium/log4j.properties 94b17546fffc
-    probe.sh: components/debezium/probe.sh a2ab333bd35a
+    health.sh: components/debezium/health.sh 1adde8f09464
+    log4j.properties: components/debezium/log4j.properties 868b5e03d2cf
+    probe.sh: components/debezium/probe.sh df469098ef63
     ready.sh: components/debezium/ready.sh 32c4f20cce50
     register.sh: components/debezium/register.sh ea3d3ce1bd0e
     restart-failed.sh: components/debezium/restart-failed.sh 53677cce9ab9
@@ -190,7 +191,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 9fff712c186af194c6df58a64d0f54669000a6b1b39542c36d6ecd6fdd30b4c4
+          checksum/files: 712b0eb59c4efafe82b543aa7f63650efa3cc0a3219deeb77cabfa980920a995
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -451,7 +452,7 @@ Job nx-search/nx-debezium-init:
     template:
       metadata:
         annotations:
-          checksum/connector: f977b6f6353023c6f3a938bfba45d765cff7602ae140bd0f3a09036ea15e2535
+          checksum/connector: d5ef4ce1c106e1fb5956775174e81f6b54aae3c0f8eb66af991b5be7365e6496
           checksum/script: 1d70661cd1381bdf525b1d9330e7e93a06f8d8b76bd660c8310a2fc466b6822c
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -7,8 +7,6 @@ const { primary } = database.pair;
 const problems = () => primary.sql("select * from debezium.problems() problem where problem !~ '^change events are'");
 const run = (statements: string) => expect(primary.sql(statements)).toBe("");
 const asApplication = (statements: string) => run(`set role nx_seller_operator; ${statements}`);
-const dismiss = () =>
-  primary.sql("delete from debezium.request; delete from debezium.lost_slot; delete from debezium.signal");
 const signal = (data: object) =>
   primary.sql(
     `insert into debezium.signal values (gen_random_uuid(), 'execute-snapshot', $$${JSON.stringify(data)}$$)`,
@@ -21,7 +19,7 @@ beforeAll(async () => {
   asApplication(`create table sale.orders (id int primary key); create table sale."Order Item" (id int primary key);
                  create table sale.notes (note text); create table finance.fees (id int primary key)`);
 });
-afterEach(dismiss);
+afterEach(() => run("delete from debezium.request; delete from debezium.lost_slot; delete from debezium.signal"));
 afterAll(() => database.remove());
 
 test("tables that are created, dropped or made again are no gap", () => {

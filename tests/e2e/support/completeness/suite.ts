@@ -131,7 +131,7 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
       await copies.empty(large, small, keyless);
       await halfway(() => sql(snapshot("blocking", [large, small, keyless])));
     },
-    "a lost slot sends all": () => halfway(() => loseSlot(`delete from ${large} where id = 2`)),
+    "a lost slot sends all": () => halfway(() => loseSlot(`delete from ${large} where id = 2`, sql)),
     "a dropped position sends all": () => halfway(() => changeOffsets("DELETE")),
   };
 

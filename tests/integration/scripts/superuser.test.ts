@@ -106,6 +106,9 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     expect(primary.script("check.sh")).toEqual(found);
     expect(primary.run("sh", path.join(operated, "check.sh"), "1", "0", "15")).toEqual(found);
     expect(prepareCapture()).toEqual(well);
+    // No event trigger saw that table's creation.
+    expect(primary.run(...databaseCheck(database)).output).toContain("has got sale.foreign_owned:");
+    primary.sql("delete from debezium.added_table");
     expect(primary.run(...databaseCheck(database))).toEqual(well);
     // CloudNativePG creates this role.
     primary.sql("create role streaming_replica");

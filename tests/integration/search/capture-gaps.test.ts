@@ -103,7 +103,7 @@ test.each([
   [
     "a dismissed lost slot's snapshot",
     "insert into debezium.snapshot_request default values",
-    /pending.*\nrows of .*sale.orders/,
+    /pending.*\nrows of .* are being sent/,
   ],
   [
     "a user's blocking signal",

@@ -25,7 +25,7 @@ export function parseImage(image: string): ImageReference {
 
 /** The first part of a name is a host only if it looks like one; paths have no capitals. */
 export function hasHost(name: string): boolean {
-  return /^([^/]*[.:A-Z][^/]*|localhost)\//.test(name);
+  return /^(?=[^/]*\/)([^/]*[.:A-Z]|localhost\/)/.test(name);
 }
 
 /** The name with its host in lower case and without the port of HTTPS, and with one name for Docker Hub. */

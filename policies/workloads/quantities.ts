@@ -23,7 +23,7 @@ export function readAmounts(list: Value): Amounts {
   return amounts;
 }
 
-const syntax = /^\+?(\d+\.?\d*|\.\d+)(?:([KMGTPE])i|([numkMGTPE])|[eE]([+-]?\d+))?$/;
+const syntax = /^\+?(\d+(?:\.\d*)?|\.\d+)(?:([KMGTPE])i|([numkMGTPE])|[eE]([+-]?\d+))?$/;
 
 /** The containers of a stack repeat the same few quantities. */
 const sizes = new Map<unknown, number>();

@@ -60,6 +60,7 @@ config:
       requests: { cpu: 60m, memory: 256Mi }
       limits: { cpu: "2", memory: 1Gi }
     backup:
+      drill: 0 4 * * 0
       # Each part is a Python of its own, also in the replicas that look for WAL during a failover.
       parallel: 1
       resources:

@@ -18,6 +18,8 @@ config:
     credentials: { secret: nx-object-store-credentials }
   bana-data-layer:postgresql:
     implementation: cloudnative-pg
+    # Rehearses a recovery each Sunday, two hours after the base backup.
+    backup: { drill: 0 4 * * 0 }
   bana-data-layer:pgbouncer:
     replicas: 2
     # Leaves two of postgresql.maxConnections to the watchdog.

@@ -2,7 +2,7 @@ import type { Settings } from "../settings/index.ts";
 import { log, Refusal } from "../contract/messages.ts";
 import { capacityFindings } from "./findings.ts";
 import { poolsOf } from "./pools.ts";
-import { kindOf, metadataOf, type PlannedResource } from "./workload.ts";
+import { isDrill, kindOf, metadataOf, type PlannedResource } from "./workload.ts";
 import { workloadsOf } from "./workloads.ts";
 
 /** Pods have no place on the nodes that the settings declare. The message lists all of them, each with the fix. */
@@ -29,7 +29,9 @@ export async function checkCapacity(
     capacityFindings(poolsOf(workloadsOf(resources), nodePools));
   const { problems, warnings } = findingsFor(planned);
   // The second cluster of a recovery is temporary, and the declaration may be out of date in an incident.
-  const lasting = planned.filter((resource) => kindOf(resource) !== "Cluster" || metadataOf(resource).name === active);
+  const lasting = planned.filter((resource) =>
+    kindOf(resource) === "Cluster" ? metadataOf(resource).name === active : !isDrill(resource),
+  );
   if (problems.length > 0 && findingsFor(lasting).problems.length > 0) throw new NoCapacity(problems);
   for (const warning of [...problems, ...warnings]) await log.warn(warning);
 }

@@ -9,7 +9,11 @@ interface Spec {
 }
 
 interface Template {
-  readonly spec: PodSpec;
+  readonly spec: PodSpec & {
+    readonly volumes?: readonly {
+      readonly ephemeral?: { readonly volumeClaimTemplate: { readonly spec: ClaimSpec } };
+    }[];
+  };
 }
 
 /** The template of the pods of a CronJob's Jobs. */
@@ -34,6 +38,14 @@ function storageOf(statefulSet: PlannedResource, resources: readonly PlannedReso
     .reduce((sum, size) => sum + size, 0);
 }
 
+/** Bytes of a drill's volumes: its own, and those of the last one that passed and the last one that failed. */
+const ephemeralStorage = ({ spec: { volumes = [] } }: Template): number =>
+  3 *
+  volumes.reduce(
+    (sum, { ephemeral }) => sum + amountOf(ephemeral?.volumeClaimTemplate.spec.resources.requests.storage ?? 0),
+    0,
+  );
+
 /** A Deployment, StatefulSet, Job or CronJob. */
 export function kubernetesWorkload(resource: PlannedResource, resources: readonly PlannedResource[]): Workload {
   const { name, namespace } = metadataOf(resource);
@@ -52,6 +64,6 @@ export function kubernetesWorkload(resource: PlannedResource, resources: readonl
     // A share of the pods, such as the default of a quarter, is rounded up: one, for as few pods as here.
     surge: rolls ? (typeof maxSurge === "number" ? maxSurge : 1) : 0,
     apart: false,
-    storage: kind === "StatefulSet" ? storageOf(resource, resources) : 0,
+    storage: kind === "StatefulSet" ? storageOf(resource, resources) : ephemeralStorage(template),
   };
 }

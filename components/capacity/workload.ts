@@ -1,3 +1,4 @@
+import { drillName } from "../postgresql/cloudnative-pg/endpoints.ts";
 import type { Amounts } from "./amounts.ts";
 
 /** A resource as the program registers it. */
@@ -43,3 +44,7 @@ export const metadataOf = ({ inputs }: PlannedResource) => (inputs as unknown as
 
 /** The type name without API group and version, such as `StatefulSet`. */
 export const kindOf = ({ type }: PlannedResource): string => type.split(":").at(-1) ?? type;
+
+/** The layer works without its drill, so too little room for that only warns. */
+export const isDrill = (resource: PlannedResource): boolean =>
+  kindOf(resource) === "CronJob" && metadataOf(resource).name === drillName;

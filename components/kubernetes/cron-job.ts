@@ -12,12 +12,14 @@ export interface CronJobArgs {
   readonly deadline: number;
   /** Attempts after the first. */
   readonly retries: number;
+  /** How many ended Jobs stay. @default 10 and 3 */
+  readonly kept?: { readonly successful: number; readonly failed: number };
   readonly annotations?: Readonly<Record<string, string>>;
 }
 
 /** Jobs on a schedule, one at a time. The last ones stay in the cluster: `npm run backups` lists them. */
 export function cronJob(name: string, args: CronJobArgs, opts: pulumi.CustomResourceOptions): k8s.batch.v1.CronJob {
-  const { namespace, pod, schedule, deadline, retries, annotations } = args;
+  const { namespace, pod, schedule, deadline, retries, kept = { successful: 10, failed: 3 }, annotations } = args;
   const labels = { ...commonLabels, ...pod.labels };
   const isTemplate = schedule === "never";
   return new k8s.batch.v1.CronJob(
@@ -31,8 +33,8 @@ export function cronJob(name: string, args: CronJobArgs, opts: pulumi.CustomReso
         concurrencyPolicy: "Forbid",
         // A Job that was due while no controller ran still runs if that is less than an hour ago.
         startingDeadlineSeconds: 3600,
-        successfulJobsHistoryLimit: 10,
-        failedJobsHistoryLimit: 3,
+        successfulJobsHistoryLimit: kept.successful,
+        failedJobsHistoryLimit: kept.failed,
         jobTemplate: {
           metadata: { labels },
           spec: { backoffLimit: retries, activeDeadlineSeconds: deadline, template: restrictedJobPod(pod) },

@@ -3,9 +3,11 @@ import { allPods, backend, only, type Endpoint, type ForeignPods } from "../cont
 import { barmanCloud, cloudNativePg, operatorOf } from "../operators/endpoints.ts";
 import {
   database,
+  drill,
   initDatabase,
   poolers,
   primary,
+  recoveryCheck,
   storeCheck,
   watchdog,
 } from "../postgresql/cloudnative-pg/endpoints.ts";
@@ -101,6 +103,25 @@ export const cloudNativePgFlows = (settings: CloudNativePgFlowSettings): readonl
           to: objectStore(settings.objectStore),
           egress: "allow-store-check-to-object-store",
           reason: "A Job checks write access to the object store before the first backup.",
+        },
+        {
+          from: recoveryCheck,
+          to: objectStore(settings.objectStore),
+          egress: "allow-recovery-check-to-object-store",
+          reason: "After a recovery, a Job reads where the source's archive ends.",
+        },
+        {
+          from: recoveryCheck,
+          to: primary,
+          egress: "allow-recovery-check-to-primary",
+          ingress: "allow-from-recovery-check",
+          reason: "The same Job reads where the recovery ended.",
+        },
+        {
+          from: drill,
+          to: objectStore(settings.objectStore),
+          egress: "allow-drill-to-object-store",
+          reason: "A drill downloads the newest base backup and the WAL since.",
         },
       ]
     : []),

@@ -5,4 +5,6 @@ export const backupAnnotations = {
   place: "bana-data-layer/backup-place",
   /** Number of nodes that each need the backup. */
   nodes: "bana-data-layer/nodes",
+  /** The PostgreSQL cluster whose archive a drill restores. */
+  cluster: "bana-data-layer/cluster",
 } as const;

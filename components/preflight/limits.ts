@@ -2,7 +2,7 @@
 import type { Settings } from "../settings/index.ts";
 import { amountOf, bytes, cores, type Amounts } from "../capacity/amounts.ts";
 import { added, sumOf } from "../capacity/sums.ts";
-import { kindOf, metadataOf, type PlannedResource, type Workload } from "../capacity/workload.ts";
+import { isDrill, kindOf, metadataOf, type PlannedResource, type Workload } from "../capacity/workload.ts";
 import { workloadsOf } from "../capacity/workloads.ts";
 import { error, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi } from "../cluster/api.ts";
@@ -111,7 +111,7 @@ async function beyondRanges(
       const text =
         `LimitRange ${namespace}/${metadata.name} refuses ${kindOf(resource)} ${name}: ${problem}. Change the settings of its ` +
         `\`resources\` or \`storage\`, or the LimitRange: \`kubectl edit limitrange ${metadata.name} --namespace ${namespace}\``;
-      return [(await anyMayExist(cluster, [resource])) ? warning(text) : error(text)];
+      return [isDrill(resource) || (await anyMayExist(cluster, [resource])) ? warning(text) : error(text)];
     }),
   );
   return (await Promise.all(findings)).flat();
@@ -156,7 +156,10 @@ async function beyondQuotas(
   if (general.length === 0) return [];
   const makers = planned.filter(({ type }) => podMakers.has(type));
   const runs = await anyMayExist(cluster, makers);
-  const always = needed(planned, ({ pods, ends }) => (ends ? 0 : pods));
+  const always = needed(
+    planned.filter((each) => !isDrill(each)),
+    ({ pods, ends }) => (ends ? 0 : pods),
+  );
   const needs = needed(planned, ({ pods, surge }) => pods + surge);
   const { namespace } = metadataOf(planned[0] as PlannedResource);
   return general.flatMap(({ metadata, spec, status }) =>
@@ -170,7 +173,8 @@ async function beyondQuotas(
         `${shown(name, need)}${used > 0 ? ` beside the ${shown(name, used)} in use` : ""}. Raise it: \`kubectl edit resourcequota ` +
         `${metadata.name} --namespace ${namespace}\``;
       // Not all Jobs and rollouts run at once: less may do.
-      const mayFit = amountOf(always[name] ?? 0) + used < amountOf(hard);
+      const least = amountOf(always[name] ?? 0) + used;
+      const mayFit = name === "requests.storage" ? least <= amountOf(hard) : least < amountOf(hard);
       return [runs || mayFit ? warning(text) : error(text)];
     }),
   );

@@ -1,7 +1,7 @@
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import { parseQuantity } from "../settings/quantity.ts";
-import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
+import { isDrill, kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
 import { error, refused, warning, type Finding } from "../cluster/finding.ts";
 import type { ClusterApi, List } from "../cluster/api.ts";
 import { sizeOf } from "../kubernetes/requested-size.ts";
@@ -14,6 +14,7 @@ export interface StorageClass {
     readonly creationTimestamp?: string;
   };
   readonly allowVolumeExpansion?: boolean;
+  readonly reclaimPolicy?: string;
 }
 
 export interface Claim {
@@ -60,7 +61,20 @@ export async function checkStorage(
     return now === undefined || now === storageClass ? [] : [{ name: metadataOf(maker).name, now }];
   });
   if (changed.length > 0) return [refused(changedClass(storageClass, changed))];
-  return [...(await missingClass(cluster, storageClass, isNew)), ...(await fixedVolumes(cluster, planned))];
+  return [
+    ...(await missingClass(cluster, storageClass, isNew)),
+    ...(await fixedVolumes(cluster, planned)),
+    ...(planned.some(isDrill) ? await retainedDrills(cluster, storageClass) : []),
+  ];
+}
+
+async function retainedDrills(cluster: ClusterApi, name: string): Promise<readonly Finding[]> {
+  const found = (await cluster.itemsAt<StorageClass>(classes)).find(({ metadata }) => metadata.name === name);
+  if (found?.reclaimPolicy !== "Retain") return [];
+  const text =
+    `postgresql.backup.drill: StorageClass ${name} retains volumes, so each drill leaves an empty disk behind. ` +
+    "Delete them from time to time (docs/drill.md), or remove the setting";
+  return [warning(text)];
 }
 
 function changedClass(wanted: string, changed: readonly { readonly name: string; readonly now: string }[]): string {

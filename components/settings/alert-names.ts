@@ -6,6 +6,7 @@ export const alertNames = [
   "BanaPostgresqlConnectionsUsed",
   "BanaPostgresqlClientsWait",
   "BanaPostgresqlArchiveFails",
+  "BanaPostgresqlDrillFailed",
   "BanaCaptureStopped",
   "BanaCaptureIncomplete",
   "BanaRedisSlotsUnserved",

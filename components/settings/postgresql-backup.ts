@@ -28,6 +28,11 @@ export const postgresqlBackup = z
         "Cron schedule of base backups in UTC, with six fields: second, minute, hour, day of month, month, day of week",
       )
       .default("0 0 2 * * *"),
+    drill: schedule("five")
+      .optional()
+      .describe(
+        "Cron schedule in UTC of a rehearsed recovery, with five fields: minute, hour, day of month, month, day of week. Unset: none",
+      ),
     retention: retention
       .describe("Point-in-time recovery window. Base backups and WAL that it does not need are deleted")
       .default("30d"),

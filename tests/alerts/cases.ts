@@ -1,5 +1,6 @@
 import type { Case } from "./case.ts";
 import { commonCases } from "./cases/common.ts";
+import { drillCases } from "./cases/drill.ts";
 import { kafkaCases } from "./cases/kafka.ts";
 import { operatorCases } from "./cases/operators.ts";
 import { placementCases } from "./cases/placement.ts";
@@ -9,6 +10,7 @@ import { searchCases } from "./cases/search.ts";
 
 export const cases: readonly Case[] = [
   ...postgresqlCases,
+  ...drillCases,
   ...redisCases,
   ...kafkaCases,
   ...searchCases,

@@ -5,6 +5,13 @@ Cluster nx-postgresql:
   spec.inheritedMetadata.labels.example.com/team: data
   spec.priorityClassName: data-stores
   spec.serviceAccountTemplate.metadata.annotations.eks.amazonaws.com/role-arn: arn:aws:iam::1:role/backups
+CronJob nx-postgresql-drill:
+  spec.jobTemplate.spec.template.metadata.annotations.example.com/mesh: off
+  spec.jobTemplate.spec.template.metadata.labels.example.com/team: data
+  spec.jobTemplate.spec.template.spec.imagePullSecrets:
+    - name: registry-login
+  spec.jobTemplate.spec.template.spec.priorityClassName: data-stores
+  spec.jobTemplate.spec.template.spec.serviceAccountName: nx-data-layer
 CronJob nx-redis-backup:
   spec.jobTemplate.spec.template.metadata.annotations.example.com/mesh: off
   spec.jobTemplate.spec.template.metadata.labels.example.com/team: data

@@ -36,6 +36,19 @@ export const productionSuites: readonly Suite[] = [
     covers: ["components/postgresql/cloudnative-pg", "components/object-store"],
   },
   {
+    name: "production-drill",
+    stack: "local-production",
+    files: production("damaged-archive"),
+    covers: ["components/postgresql/cloudnative-pg/archive", "tools/launcher/backups", "docs/drill.md"],
+  },
+  {
+    name: "production-disaster",
+    stack: "local-production",
+    startsEmpty: true,
+    files: production("lost-cluster"),
+    covers: ["components/object-store", "docs/backups.md", "docs/second-bucket.md"],
+  },
+  {
     name: "production-failover",
     stack: "local-production",
     files: production(

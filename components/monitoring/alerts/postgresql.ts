@@ -1,6 +1,7 @@
 import type { Settings } from "../../settings/index.ts";
 import { bytes } from "../../settings/quantity.ts";
 import { usesBarmanCloud, usesCloudNativePg } from "../../operators/installed.ts";
+import { drill, drillName } from "../../postgresql/cloudnative-pg/endpoints.ts";
 import { layer, postgresqlInUse } from "../signals.ts";
 import type { Alert } from "./alert.ts";
 
@@ -109,4 +110,30 @@ const archiveAlerts = ({ postgresql }: Settings): readonly Alert[] => [
     command: `${kubectl} logs --selector cnpg.io/instanceRole=primary --container plugin-barman-cloud --tail 20`,
     section: "Backups are too old",
   },
+  ...(postgresql.backup.enabled && postgresql.backup.drill !== undefined ? [drillAlert()] : []),
 ];
+
+/** A drill that passes, scheduled or started by hand, ends the alert for all earlier ones. */
+function drillAlert(): Alert {
+  const namespace = `namespace="${drill.namespace}"`;
+  const ofCronJob = (metric: string) => `kube_cronjob_${metric}{${namespace}, cronjob="${drillName}"}`;
+  const latest = (series: string) => `max by (${layer}) (${series})`;
+  const passed = latest(`${ofCronJob("status_last_successful_time")} or ${ofCronJob("created")}`);
+  const failed = latest(
+    `kube_job_status_start_time{${namespace}} and on (${layer}, job_name) kube_job_failed{${namespace}, condition="true"} == 1 ` +
+      `and on (${layer}, job_name) kube_job_owner{${namespace}, owner_name="${drillName}"}`,
+  );
+  // A drill is stopped after four hours. The next time stays in the past if no Job was created for it.
+  const overdue = ["status_last_schedule_time", "next_schedule_time"].map(
+    (metric) => `(${latest(ofCronJob(metric))} < time() - 5 * 3600) > ${passed}`,
+  );
+  return {
+    name: "BanaPostgresqlDrillFailed",
+    summary: "The recovery drill failed, is suspended or did not run: PostgreSQL's backups may not be recoverable",
+    expr: [`${failed} > ${passed}`, `${latest(ofCronJob("spec_suspend"))} == 1`, ...overdue].join(" or "),
+    for: "2m",
+    severity: "warning",
+    command: `${kubectl} logs --selector app.kubernetes.io/name=${drillName} --all-containers --ignore-errors --tail 5`,
+    section: "A failed drill",
+  };
+}

@@ -9,6 +9,7 @@ import { configMap, opaqueSecret } from "../../kubernetes/objects.ts";
 import { loginSecret, loginValues } from "../../object-store/login.ts";
 import { keyedDigest } from "../../passwords/digest.ts";
 import { apiVersion } from "./api.ts";
+import { archiveScripts, archiveScriptsName, type ArchiveReader } from "./archive/reader.ts";
 import { backupOwner } from "./backup-owner.ts";
 import {
   barmanPlugin,
@@ -21,6 +22,7 @@ import {
 import type { PlannedCluster } from "./clusters.ts";
 import { namespace } from "./names.ts";
 import { checkJob, ownerAnnotation, storeCheckPod } from "./store-check.ts";
+import { finalExitCode, storeAccess } from "./store-pod.ts";
 
 export interface BackupsArgs {
   readonly api: ClusterApi;
@@ -49,6 +51,8 @@ export class Backups extends pulumi.ComponentResource {
   readonly checked: readonly pulumi.Resource[];
   /** Annotations for clusters that archive here. */
   readonly clusterAnnotations: Readonly<Record<string, string>>;
+  /** For pods that read the archive once {@link ready} is created. */
+  readonly reader: ArchiveReader;
   readonly #settings: PostgresqlBackupSettings;
 
   constructor(name: string, args: BackupsArgs, opts?: pulumi.ComponentResourceOptions) {
@@ -73,7 +77,7 @@ export class Backups extends pulumi.ComponentResource {
     });
     const check = initJob(
       checkJob.name,
-      { namespace, pod, deadline: checkJob.deadline },
+      { namespace, pod, deadline: checkJob.deadline, finalExitCode },
       // A layer that was taken over keeps its mark in the store.
       {
         ...own,
@@ -104,7 +108,9 @@ export class Backups extends pulumi.ComponentResource {
       },
       { ...own, protect, dependsOn: [...args.operatorReady, ...this.checked, ...(used ? [used] : [])] },
     );
-    this.ready = [objectStore];
+    const readers = { ...archiveScripts(), ...readFiles(import.meta.dirname, [virtualHostedFile]) };
+    this.reader = { ...storeAccess(store, login.name, archiveScriptsName), image, resources: settings.resources };
+    this.ready = [objectStore, configMap(archiveScriptsName, { namespace }, readers, own)];
     this.registerOutputs();
   }
 

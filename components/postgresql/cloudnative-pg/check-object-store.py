@@ -8,6 +8,7 @@ import os
 import pathlib
 import re
 import sys
+import time
 from typing import Any, NoReturn
 
 import boto3
@@ -22,6 +23,8 @@ SETTING = os.environ["SETTING"]
 TAKE_OVER = os.environ.get("TAKE_OVER") or None
 # The PostgreSQL clusters that will archive below DIRECTORY, each in a directory of its name.
 CLUSTERS = os.environ.get("CLUSTERS", "").split()
+# The Job is not retried after this exit code.
+FINAL = int(os.environ.get("FINAL", "1"))
 LOGIN = os.environ.get("LOGIN") or None
 CA = os.environ.get("CA") or None
 PLACE = ENDPOINT or "Amazon S3 of region " + os.environ["AWS_DEFAULT_REGION"]
@@ -102,14 +105,16 @@ def is_empty(client: Any, directory: str) -> bool:
     return found.get("KeyCount", len(found.get("Contents", []))) == 0
 
 
-def ways_on() -> str:
-    """What to do about backups of a data layer that no longer exists."""
+def refuse_backups(problem: str) -> NoReturn:
+    """The directory has backups of another data layer, which is probably lost."""
     path = DIRECTORY.removesuffix("postgresql").strip("/")
     unused = f"{path}-{OWNER}" if path else OWNER
-    return (
-        f"To begin with empty stores, and keep those backups: pulumi config set --path {SETTING} {unused}."
-        " To get the data back: docs/backups.md, A lost cluster"
+    print(
+        f"{problem}. To get the data back: docs/backups.md, A lost cluster. To begin with empty stores instead, and keep those"
+        f" backups: pulumi config set --path {SETTING} {unused}.",
+        file=sys.stderr,
     )
+    sys.exit(FINAL)
 
 
 def take_possession(client: Any) -> None:
@@ -121,18 +126,15 @@ def take_possession(client: Any) -> None:
     if owner is None and not is_empty(client, DIRECTORY):
         fail("path", f"s3://{BUCKET}/{DIRECTORY} has objects that are not backups. Set a path that is empty")
     if owner not in (None, TAKE_OVER):
-        fail(
-            "path",
-            f"s3://{BUCKET}/{DIRECTORY} has the backups of data layer {owner}, and this one is {OWNER}. {ways_on()}",
-        )
+        refuse_backups(f"s3://{BUCKET}/{DIRECTORY} has the backups of another data layer, whose ID is {owner}")
     for cluster in CLUSTERS:
         # PostgreSQL would never archive there: the WAL of two databases in one directory makes both useless.
         if not is_empty(client, f"{DIRECTORY}/{cluster}"):
-            fail(
-                "path",
-                f"s3://{BUCKET}/{DIRECTORY}/{cluster} has backups, and {cluster} would begin there as a new database."
-                f" {ways_on()}",
-            )
+            refuse_backups(f"s3://{BUCKET}/{DIRECTORY}/{cluster} has backups, and {cluster} would begin there as a new database")
+    if owner is not None:
+        # In the form of the names of Redis' and Typesense's backups: a restore tells the former layer's by it.
+        now = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
+        client.put_object(Bucket=BUCKET, Key=f"{DIRECTORY}/taken-over", Body=now.encode(), **encryption())
     client.put_object(Bucket=BUCKET, Key=key, Body=OWNER.encode(), **encryption())
 
 

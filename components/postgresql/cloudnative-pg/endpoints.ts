@@ -55,6 +55,22 @@ export const storeCheck = {
   ports: {},
 } as const satisfies Endpoint;
 
+/** The Jobs that compare a recovered cluster with the archive that it came from; only clients. */
+export const recoveryCheck = {
+  namespace,
+  pods: { "app.kubernetes.io/name": "nx-postgresql-recovery-check" },
+  ports: {},
+} as const satisfies Endpoint;
+
+export const drillName = "nx-postgresql-drill";
+
+/** The Jobs that rehearse a recovery; only clients. */
+export const drill = {
+  namespace,
+  pods: { "app.kubernetes.io/name": drillName },
+  ports: {},
+} as const satisfies Endpoint;
+
 /** Handles failed servers; only a client. */
 export const watchdog = {
   namespace,

@@ -1,4 +1,3 @@
-import type * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
 import { backupStore } from "../../settings/index.ts";
@@ -9,35 +8,33 @@ import type { PostgresqlStore, SharedVariables } from "../../contract/stores.ts"
 import { readFiles } from "../../kubernetes/config-files.ts";
 import { configMap, disruptionBudget, metadataOf, opaqueSecret } from "../../kubernetes/objects.ts";
 import { service } from "../../kubernetes/service.ts";
-import { keepsSize } from "../../kubernetes/volume-sizes.ts";
 import { RoleSecret } from "../../passwords/role-secret.ts";
 import { database, roles } from "../names.ts";
 import { timezone } from "../parameters.ts";
 import { postgresqlTransport, type PostgresqlTransport } from "../transport.ts";
 import type { StoreContext } from "../../store/context.ts";
 import { sqlJob } from "../../store/sql-job.ts";
-import type { ClusterSpec, DatabaseSpec, PoolerSpec } from "./api.ts";
-import { primaryUpdateMethod, virtualHostedFile } from "./backup-store.ts";
+import type { PoolerSpec } from "./api.ts";
+import { scheduleDrill } from "./archive/drill.ts";
+import { checkRecovery } from "./archive/recovery-check.ts";
+import { virtualHostedFile } from "./backup-store.ts";
 import { Backups, type BackupsArgs } from "./backups.ts";
-import { clusterSpec, metricQueries, startupProbePatch } from "./cluster.ts";
-import { hibernation, plannedClusters, type PlannedCluster } from "./clusters.ts";
+import { clusterResource, databaseResource } from "./cluster-resource.ts";
+import { metricQueries } from "./cluster.ts";
+import { plannedClusters, type PlannedCluster } from "./clusters.ts";
 import { connectionsOf } from "./connections.ts";
-import { databaseSpec } from "./database.ts";
 import { initDatabase, pooler, primaryOf, replicasOf } from "./endpoints.ts";
-import { untilFormerIsGone } from "./former.ts";
 import { namespace, poolersOf, port, services } from "./names.ts";
 import { operatorObject } from "./object.ts";
 import { poolerSpec } from "./pooler.ts";
-import { clusterBackup } from "./recovery.ts";
-import { settling } from "./settled.ts";
-import { isBeingReplaced, mayHaveData, type LiveClusters } from "./state.ts";
+import type { LiveClusters } from "./state.ts";
 import { Watchdog } from "./watchdog/watchdog.ts";
 
 /** ConfigMap with the scripts that run in the operator's pods. */
 const scriptsName = "nx-postgresql-scripts";
 
 /** Folder of what all implementations share. */
-const shared = path.join(import.meta.dirname, "..");
+const sharedFolder = path.join(import.meta.dirname, "..");
 
 /** The operator passes on a changed Secret at once only if it has this label. */
 const reload = { "cnpg.io/reload": "true" };
@@ -106,10 +103,10 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     const scripts = configMap(
       scriptsName,
       { namespace },
-      { ...checks, ...readFiles(shared, ["primary-problems.sql"]) },
+      { ...checks, ...readFiles(sharedFolder, ["primary-problems.sql"]) },
       own,
     );
-    const queries = readFiles(shared, [metricQueries.key]);
+    const queries = readFiles(sharedFolder, [metricQueries.key]);
     const metrics = opaqueSecret(metricQueries.name, { namespace }, queries, own);
     const backups =
       store &&
@@ -131,22 +128,36 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       );
     this.objectStoreChecked = backups?.checked ?? [];
     const first = [...args.operatorReady, scripts, metrics, this.superuser, this.app, ...(backups?.ready ?? [])];
+    const shared = { ...args, secrets, backups, scripts: scriptsName, transport: this.transport };
     const make = (plan: PlannedCluster, dependsOn: readonly pulumi.Resource[]) => {
-      const { cluster, ready } = this.#cluster(plan, args, secrets, dependsOn, backups);
+      const { cluster, ready } = clusterResource(plan, shared, { ...own, dependsOn: [...dependsOn] });
       if (settings.backup.enabled) backups?.schedule(plan, { dependsOn: [ready] });
-      return { plan, cluster, ready };
+      const began = cluster.metadata.creationTimestamp;
+      const check = {
+        ...args,
+        began,
+        superuser: secrets.superuser,
+        pool: pools.default,
+        tls: this.transport.clientPod(),
+      };
+      const checked = backups
+        ? checkRecovery(plan, { ...check, reader: backups.reader }, { ...own, dependsOn: [ready] })
+        : [];
+      return { plan, cluster, ready, checked };
     };
     const running = planned.filter(({ isStopped }) => !isStopped).map((plan) => make(plan, first));
     // Waits for no cluster: an update may be waiting for one whose primary hangs.
     new Watchdog({ cluster: settings.active, image: sidecarImage, pool: pools.default, hasLayerCa: !!args.tls }, own);
     const declared = running.map(({ plan, cluster, ready }) => ({
       plan,
-      database: this.#database(plan, cluster, ready),
+      database: databaseResource(plan, cluster, { ...own, dependsOn: [ready] }),
     }));
 
     const { active } = settings;
     const poolers = poolersOf(active);
-    const activeCluster = running.filter(({ plan }) => plan.isActive).map(({ ready }) => ready);
+    const activeCluster = running
+      .filter(({ plan }) => plan.isActive)
+      .flatMap(({ ready, checked }) => [ready, ...checked]);
     const pooled = (["transaction", "session"] as const).map((mode) =>
       this.#pooler(active, mode, args, [...activeCluster, scripts]),
     );
@@ -160,7 +171,12 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     ];
     for (const plan of planned.filter(({ isStopped }) => isStopped)) {
       const { cluster, ready } = make(plan, [...first, ...moving]);
-      this.#database(plan, cluster, ready);
+      databaseResource(plan, cluster, { ...own, dependsOn: [ready] });
+    }
+    if (backups) {
+      const { storageClass } = args.settings.cluster;
+      const drill = { settings, image: args.image("cloudNativePgPostgresql"), pool: pools.stateful, storageClass };
+      scheduleDrill({ ...drill, reader: backups.reader }, { ...own, dependsOn: moving });
     }
 
     const activeDatabase = declared.filter(({ plan }) => plan.isActive).map((each) => each.database);
@@ -179,74 +195,6 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       secret: { APP_ENV_POSTGRES_PASSWORD: this.app.password },
     };
     this.registerOutputs();
-  }
-
-  #cluster(
-    { name, recovery, isStopped }: PlannedCluster,
-    args: PostgresqlOnCloudNativePgArgs,
-    secrets: { readonly superuser: string; readonly app: string },
-    dependsOn: readonly pulumi.Resource[],
-    backups: Backups | undefined,
-  ): { readonly cluster: k8s.apiextensions.CustomResource; readonly ready: pulumi.Input<pulumi.Resource> } {
-    const settings = args.settings.postgresql;
-    const { storageClass, protect } = args.settings.cluster;
-    const store = backupStore(args.settings);
-    const archives = backups !== undefined && settings.backup.enabled;
-    const spec = clusterSpec({
-      name,
-      settings,
-      image: args.image("cloudNativePgPostgresql"),
-      pool: args.pools.stateful,
-      storageClass,
-      secrets,
-      scripts: scriptsName,
-      transport: this.transport,
-      backup: clusterBackup({ name, ...(recovery && { recovery }) }, { archives, appSecret: secrets.app }),
-      ...(archives && store && { primaryUpdateMethod: primaryUpdateMethod(store) }),
-    });
-    // A recovery that failed leaves a cluster without data: another target makes it again, and it can be deleted at once.
-    const isKept = recovery === undefined || mayHaveData(name, args.live);
-    const isReplaced = !isStopped && isBeingReplaced(name, plannedClusters(settings), args.live);
-    const { hooks, ready } = settling(name, args.api, args.live.get(name), isReplaced);
-    const cluster = operatorObject<ClusterSpec>("Cluster", name, spec, {
-      parent: this,
-      dependsOn: [...dependsOn],
-      annotations: {
-        [hibernation]: isStopped ? "on" : "off",
-        ...startupProbePatch(name),
-        ...(archives && backups.clusterAnnotations),
-      },
-      // Stopping it was the first of two steps: the next update may delete it.
-      protect: protect && !isStopped && isKept,
-      // Where the data came from matters only until it is there.
-      ...(isKept
-        ? { ignoreChanges: ["spec.bootstrap"] }
-        : { replaceOnChanges: ["spec.bootstrap"], deleteBeforeReplace: true }),
-      hooks: {
-        ...hooks,
-        ...(recovery && { beforeCreate: [untilFormerIsGone(name, args.api)] }),
-        beforeUpdate: [keepsSize(`${name}-refuse-smaller-volumes`, () => "postgresql.storage")],
-      },
-      customTimeouts: { delete: "10m" },
-    });
-    const whenReady = ready({ parent: this, dependsOn: [cluster] });
-    // A server that is away must not hold up changes of what uses the cluster.
-    return { cluster, ready: isKept ? cluster : whenReady };
-  }
-
-  #database(
-    { name, isStopped }: PlannedCluster,
-    cluster: k8s.apiextensions.CustomResource,
-    ready: pulumi.Input<pulumi.Resource>,
-  ): pulumi.Resource {
-    return operatorObject<DatabaseSpec>("Database", name, databaseSpec(name), {
-      parent: this,
-      dependsOn: [ready],
-      ...(isStopped ? {} : { waitFor: "jsonpath={.status.applied}=true" }),
-      // Goes with its cluster: a server must confirm an earlier deletion, and a stopped cluster has none.
-      owner: cluster,
-      deletedWith: cluster,
-    });
   }
 
   #pooler(
@@ -284,7 +232,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       {
         endpoint: initDatabase,
         container: "init",
-        files: { ...readFiles(import.meta.dirname, ["init.sql"]), ...readFiles(shared, ["ownership.sql"]) },
+        files: { ...readFiles(import.meta.dirname, ["init.sql"]), ...readFiles(sharedFolder, ["ownership.sql"]) },
         secrets: { app: this.app.secretName },
         env: { AWAITED: "app" },
         checksums: { superuser: this.superuser.checksum, app: this.app.checksum },

@@ -4,7 +4,13 @@ import { captureInit } from "../../../components/debezium/capture/endpoint.ts";
 import { registration } from "../../../components/debezium/endpoint.ts";
 import { kafkaInit } from "../../../components/kafka/statefulset/endpoint.ts";
 import { flows } from "../../../components/network/flows.ts";
-import { database, initDatabase, storeCheck } from "../../../components/postgresql/cloudnative-pg/endpoints.ts";
+import {
+  database,
+  drill,
+  initDatabase,
+  recoveryCheck,
+  storeCheck,
+} from "../../../components/postgresql/cloudnative-pg/endpoints.ts";
 import { redisBackup, redisInit, redisRestore } from "../../../components/redis/endpoint.ts";
 import { typesenseBackup, typesenseRestore } from "../../../components/typesense/endpoint.ts";
 import { type Specified, testFlows } from "../support/flow-matrix.ts";
@@ -31,7 +37,7 @@ const specified: Specified = [
     },
   ],
   [["commerce", "ledger"], { internet: [443] }],
-  [["pooler", "init", "cdc-init"], { primary: [5432] }],
+  [["pooler", "init", "cdc-init", "recovery-check"], { primary: [5432] }],
   [["nx-postgresql-watchdog"], { primary: [5432], replica: [5432] }],
   [instances, { primary: [5432, 8000], replica: [5432, 8000] }],
   [["cloudnative-pg"], { primary: [5432, 8000], replica: [5432, 8000], "barman-cloud": [9090] }],
@@ -44,7 +50,7 @@ const specified: Specified = [
   [["typesense"], { typesense: [8107, 8108] }],
   [["typesense-backup"], { typesense: [8108, 8109] }],
   // The object store's namespace has its own policy, for clients of all namespaces.
-  [[...instances, "store-check", ...backupJobs, "default"], { versitygw: [7070] }],
+  [[...instances, "store-check", "recovery-check", "drill", ...backupJobs, "default"], { versitygw: [7070] }],
   // cluster.apiServer.cidrs has its default, all private addresses: pods in namespaces without policies are among them.
   [
     [...instances, "pooler", "nx-postgresql-watchdog", ...operators],
@@ -68,6 +74,8 @@ const { all } = testFlows(
       labelled("init", initDatabase),
       labelled("cdc-init", captureInit),
       labelled("store-check", storeCheck),
+      labelled("recovery-check", recoveryCheck),
+      labelled("drill", drill),
       labelled("redis-init", redisInit),
       labelled("redis-backup", redisBackup),
       labelled("redis-restore", redisRestore),

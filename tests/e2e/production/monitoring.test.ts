@@ -3,6 +3,9 @@ import { targets } from "../../../components/monitoring/targets.ts";
 import { eventually } from "../support/eventually.ts";
 import { buildMinutes, firing, scrapedTargets, startMonitoring, withoutSeries } from "../support/prometheus.ts";
 import { backUp } from "../support/production/backup-jobs.ts";
+import { archiveAll } from "../support/production/backups.ts";
+import { drill, spoil } from "../support/production/bucket.ts";
+import { primaryPod } from "../support/production/cluster.ts";
 import { declareShop, runExample } from "../support/search.ts";
 import { settings } from "../support/settings.ts";
 
@@ -41,4 +44,15 @@ test("every metric that an alert or a dashboard names has series", async () => {
 
 test("nothing fires while all is well", async () => {
   expect(await firing()).toEqual([]);
+});
+
+test("a failed drill fires within minutes, until one passes", async () => {
+  const alert = "BanaPostgresqlDrillFailed";
+  await archiveAll(await primaryPod());
+  const putBack = spoil("data.tar", "cut");
+  await backUp(drill, "failing-drill", "Failed");
+  await eventually(async () => expect(await firing()).toContain(alert), { timeout: 300, interval: 5 });
+  putBack();
+  await backUp(drill, "passing-drill", "Complete");
+  await eventually(async () => expect(await firing()).not.toContain(alert), { timeout: 180, interval: 5 });
 });

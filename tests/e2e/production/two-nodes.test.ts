@@ -16,7 +16,7 @@ beforeAll(async () => {
   firstPreview = await pulumi("preview");
   for (const command of commandsOf("docs/placement.md", "Two nodes")) await pulumi(...command.split(" ").slice(1));
   await writers.deploy();
-  await allReady();
+  await allReady(2);
 });
 afterAll(() => writers.remove());
 
@@ -56,7 +56,7 @@ test.each(workers.slice(0, 2))("the loss of %s stops what the page says, until i
     `Without ${node}: ${stopped.join(", ")} stopped; PostgreSQL paused for ${writers.longestPause("postgresql", since)} s`,
   );
   await bringBack(node);
-  await allReady();
+  await allReady(2);
   await writers.flow();
 });
 

@@ -8,8 +8,9 @@ import { join } from "node:path";
 export function blocksOf(page: string, title: string, language: string): string[] {
   const text = readFileSync(join(import.meta.dirname, "../../..", page), "utf8");
   const section = text.split(/^##+ /m).find((part) => part.startsWith(`${title}\n`)) ?? "";
-  const blocks = [...section.matchAll(new RegExp(`\n\`\`\`${language}\n(.*?\n)\`\`\``, "gs"))].map(
-    ([, block = ""]) => block,
+  // Blocks in a list are indented.
+  const blocks = [...section.matchAll(new RegExp(`\n( *)\`\`\`${language}\n(.*?\n)\\1\`\`\``, "gs"))].map(
+    ([, indent = "", block = ""]) => block.replaceAll(new RegExp(`^${indent}`, "gm"), ""),
   );
   if (blocks.length === 0) throw new Error(`${page} has no ${language} in a section "${title}"`);
   return blocks;

@@ -37,7 +37,8 @@ export const firing = async (): Promise<readonly string[]> =>
   [...new Set((await series('ALERTS{alertstate="firing"}')).map(({ alertname = "" }) => alertname))].sort();
 
 /** Metrics that an embedded cluster never has, or only while something is wrong: its volumes are folders. */
-const absent = /^kubelet_volume_stats_|^redis_errors_total$|^kube_job_|^kafka_consumergroup_|^ALERTS$/;
+const absent =
+  /^kubelet_volume_stats_|^redis_errors_total$|^kube_job_|^kube_cronjob_status_last_schedule|^kafka_consumergroup_|^ALERTS$/;
 
 /** The metrics that have no series, of those that these expressions and the dashboards name. */
 export async function withoutSeries(expressions: readonly string[]): Promise<readonly string[]> {

@@ -54,6 +54,9 @@ export async function declareShop(): Promise<void> {
   await Promise.all([up(), pod.start()]);
 }
 
+/** Starts the shop's pod on a stack that has its settings. */
+export const startShop = () => pod.start();
+
 /** Runs the page's files in the shop's pod. Resolves with what they print, and with what the page says they do. */
 export async function runExample(edit = (text: string) => text): Promise<{ printed: unknown; expected: unknown }> {
   const examples = examplesIn(edit(page));

@@ -51,9 +51,17 @@ NetworkPolicy nx-broker/allow-restore-to-object-store:
   "[1]":
     production: to 0.0.0.0/0 except 0.0.0.0/8,10.0.0.0/8,100.64.0.0/10,127.0.0.0/8,169.254.0.0/16,172.16.0.0/12,192.0.0.0/24,192.168.0.0/16,198.18.0.0/15,224.0.0.0/4,240.0.0.0/4 on TCP 443
     other: to all pods in object-store on TCP 7070
+NetworkPolicy nx-persistent/allow-drill-to-object-store:
+  "[1]":
+    production: to 0.0.0.0/0 except 0.0.0.0/8,10.0.0.0/8,100.64.0.0/10,127.0.0.0/8,169.254.0.0/16,172.16.0.0/12,192.0.0.0/24,192.168.0.0/16,198.18.0.0/15,224.0.0.0/4,240.0.0.0/4 on TCP 443
+    other: to all pods in object-store on TCP 7070
 NetworkPolicy nx-persistent/allow-pgbouncer-from-prometheus (in production only): null
 NetworkPolicy nx-persistent/allow-postgresql-from-prometheus (in production only): null
 NetworkPolicy nx-persistent/allow-postgresql-to-object-store:
+  "[1]":
+    production: to 0.0.0.0/0 except 0.0.0.0/8,10.0.0.0/8,100.64.0.0/10,127.0.0.0/8,169.254.0.0/16,172.16.0.0/12,192.0.0.0/24,192.168.0.0/16,198.18.0.0/15,224.0.0.0/4,240.0.0.0/4 on TCP 443
+    other: to all pods in object-store on TCP 7070
+NetworkPolicy nx-persistent/allow-recovery-check-to-object-store:
   "[1]":
     production: to 0.0.0.0/0 except 0.0.0.0/8,10.0.0.0/8,100.64.0.0/10,127.0.0.0/8,169.254.0.0/16,172.16.0.0/12,192.0.0.0/24,192.168.0.0/16,198.18.0.0/15,224.0.0.0/4,240.0.0.0/4 on TCP 443
     other: to all pods in object-store on TCP 7070

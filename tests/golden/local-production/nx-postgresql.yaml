@@ -38,6 +38,43 @@ Cluster nx-persistent/nx-postgresql:
   spec.storage.size:
     production: 20Gi
     other: 2Gi
+CronJob nx-persistent/nx-postgresql-drill:
+  spec.jobTemplate.spec.template.spec.containers[replay].image:
+    production: ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie
+    other: local.bana/debian-cnpg-postgresql:17
+  spec.jobTemplate.spec.template.spec.containers[replay].resources.requests.cpu:
+    production: 100m
+    other: 60m
+  spec.jobTemplate.spec.template.spec.containers[replay].resources.requests.memory:
+    production: 128Mi
+    other: 64Mi
+  spec.jobTemplate.spec.template.spec.initContainers[download].env[BUCKET].value:
+    production: bana-production
+    other: bana
+  spec.jobTemplate.spec.template.spec.initContainers[download].env[ENDPOINT].value:
+    production: https://s3.example.com
+    other: http://versitygw.object-store.svc:7070
+  spec.jobTemplate.spec.template.spec.initContainers[download].env[PARALLEL].value:
+    production: "2"
+    other: "1"
+  spec.jobTemplate.spec.template.spec.initContainers[download].image:
+    production: ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.14.0
+    other: local.bana/pypi-barman-sidecar:0.14.0
+  spec.jobTemplate.spec.template.spec.initContainers[download].resources.requests.cpu:
+    production: 100m
+    other: 60m
+  spec.jobTemplate.spec.template.spec.initContainers[download].resources.requests.memory:
+    production: 128Mi
+    other: 64Mi
+  spec.jobTemplate.spec.template.spec.nodeSelector:
+    production:
+      node.kubernetes.io/pool: stateful
+  spec.jobTemplate.spec.template.spec.volumes[login].secret.secretName:
+    production: nx-object-store-credentials
+    other: nx-object-store
+  spec.jobTemplate.spec.template.spec.volumes[data].ephemeral.volumeClaimTemplate.spec.resources.requests.storage:
+    production: 20Gi
+    other: 2Gi
 Deployment nx-persistent/nx-postgresql-watchdog:
   spec.template.spec.containers[watchdog].image:
     production: ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.14.0
@@ -54,8 +91,8 @@ Job nx-persistent/nx-postgresql-init:
       node.kubernetes.io/pool: default
 Job nx-persistent/nx-postgresql-store-check:
   spec.template.metadata.annotations.checksum/files:
-    production: be9bad20dd3bd4c5bd6aecd56eece0b2e92cffb038d2582198432f5f64e754fa
-    other: 32668a653c2d1b86044602978c7c9b13cc06f76d9ef00f6d08fbc74590b0052f
+    production: 94d82b51d60d4b5a7f331b71d6385ed338b35a059ae036d4aee13672d92b0e56
+    other: 83f264ee1df45ec3a6e2c21b8ab5d0e4b0e37870082bbf375989e559d55e1d03
   spec.template.metadata.annotations.checksum/login:
     other: 8563d1c7cd3385328b2983d142374de544215d76e56dfd205f3a3ab5a099b5e1
   spec.template.spec.containers[store-check].env[BUCKET].value:

@@ -274,6 +274,15 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             for: 15m
             labels:
               severity: warning
+          - alert: BanaPostgresqlDrillFailed
+            annotations:
+              description: "First: kubectl --namespace nx-persistent logs --selector app.kubernetes.io/name=nx-postgresql-drill --all-containers --ignore-errors --tail 5"
+              runbook_url: docs/on-call.md#a-failed-drill
+              summary: "The recovery drill failed, is suspended or did not run: PostgreSQL's backups may not be recoverable"
+            expr: max by (cluster, prometheus) (kube_job_status_start_time{namespace="nx-persistent"} and on (cluster, prometheus, job_name) kube_job_failed{namespace="nx-persistent", condition="true"} == 1 and on (cluster, prometheus, job_name) kube_job_owner{namespace="nx-persistent", owner_name="nx-postgresql-drill"}) > max by (cluster, prometheus) (kube_cronjob_status_last_successful_time{namespace="nx-persistent", cronjob="nx-postgresql-drill"} or kube_cronjob_created{namespace="nx-persistent", cronjob="nx-postgresql-drill"}) or max by (cluster, prometheus) (kube_cronjob_spec_suspend{namespace="nx-persistent", cronjob="nx-postgresql-drill"}) == 1 or (max by (cluster, prometheus) (kube_cronjob_status_last_schedule_time{namespace="nx-persistent", cronjob="nx-postgresql-drill"}) < time() - 5 * 3600) > max by (cluster, prometheus) (kube_cronjob_status_last_successful_time{namespace="nx-persistent", cronjob="nx-postgresql-drill"} or kube_cronjob_created{namespace="nx-persistent", cronjob="nx-postgresql-drill"}) or (max by (cluster, prometheus) (kube_cronjob_next_schedule_time{namespace="nx-persistent", cronjob="nx-postgresql-drill"}) < time() - 5 * 3600) > max by (cluster, prometheus) (kube_cronjob_status_last_successful_time{namespace="nx-persistent", cronjob="nx-postgresql-drill"} or kube_cronjob_created{namespace="nx-persistent", cronjob="nx-postgresql-drill"})
+            for: 2m
+            labels:
+              severity: warning
           - alert: BanaRedisSlotsUnserved
             annotations:
               description: "First: kubectl --namespace nx-broker exec service/nx-redis -- sh /scripts/check.sh"

@@ -140,6 +140,9 @@ NetworkPolicy nx-persistent/allow-cdc-init-to-primary:
   "[1]":
     staging: to app.kubernetes.io/component=primary,app.kubernetes.io/name=postgresql in nx-persistent on TCP 5432
     other: to cnpg.io/instanceRole=primary,cnpg.io/podRole=instance in nx-persistent on TCP 5432
+NetworkPolicy nx-persistent/allow-drill-to-object-store (not in staging):
+  - Egress of app.kubernetes.io/name=nx-postgresql-drill
+  - to 0.0.0.0/0 except 0.0.0.0/8,10.0.0.0/8,100.64.0.0/10,127.0.0.0/8,169.254.0.0/16,172.16.0.0/12,192.0.0.0/24,192.168.0.0/16,198.18.0.0/15,224.0.0.0/4,240.0.0.0/4 on TCP 443
 NetworkPolicy nx-persistent/allow-from-backend (in staging only): null
 NetworkPolicy nx-persistent/allow-from-cdc-init:
   "[0]":
@@ -158,6 +161,9 @@ NetworkPolicy nx-persistent/allow-from-pgbouncer:
   "[1]":
     staging: from app.kubernetes.io/name=pgbouncer in nx-persistent on TCP 5432
     other: from cnpg.io/podRole=pooler in nx-persistent on TCP 5432
+NetworkPolicy nx-persistent/allow-from-recovery-check (not in staging):
+  - Ingress of cnpg.io/instanceRole=primary,cnpg.io/podRole=instance
+  - from app.kubernetes.io/name=nx-postgresql-recovery-check in nx-persistent on TCP 5432
 NetworkPolicy nx-persistent/allow-from-search:
   "[0]":
     staging: Ingress of app.kubernetes.io/component=primary,app.kubernetes.io/name=postgresql
@@ -213,6 +219,12 @@ NetworkPolicy nx-persistent/allow-postgresql-to-object-store (not in staging):
 NetworkPolicy nx-persistent/allow-postgresql-watchdog-to-api-server (not in staging):
   - Egress of app.kubernetes.io/name=nx-postgresql-watchdog
   - to 10.0.0.0/8 or 172.16.0.0/12 or 192.168.0.0/16 on TCP 443, TCP 6443
+NetworkPolicy nx-persistent/allow-recovery-check-to-object-store (not in staging):
+  - Egress of app.kubernetes.io/name=nx-postgresql-recovery-check
+  - to 0.0.0.0/0 except 0.0.0.0/8,10.0.0.0/8,100.64.0.0/10,127.0.0.0/8,169.254.0.0/16,172.16.0.0/12,192.0.0.0/24,192.168.0.0/16,198.18.0.0/15,224.0.0.0/4,240.0.0.0/4 on TCP 443
+NetworkPolicy nx-persistent/allow-recovery-check-to-primary (not in staging):
+  - Egress of app.kubernetes.io/name=nx-postgresql-recovery-check
+  - to cnpg.io/instanceRole=primary,cnpg.io/podRole=instance in nx-persistent on TCP 5432
 NetworkPolicy nx-persistent/allow-store-check-to-object-store (not in staging):
   - Egress of app.kubernetes.io/name=nx-postgresql-store-check
   - to 0.0.0.0/0 except 0.0.0.0/8,10.0.0.0/8,100.64.0.0/10,127.0.0.0/8,169.254.0.0/16,172.16.0.0/12,192.0.0.0/24,192.168.0.0/16,198.18.0.0/15,224.0.0.0/4,240.0.0.0/4 on TCP 443

@@ -160,6 +160,21 @@ Cluster nx-persistent/nx-postgresql (not in staging):
         topologyKey: topology.kubernetes.io/zone
         whenUnsatisfiable: ScheduleAnyway
 ConfigMap nx-persistent/nx-pgbouncer (in staging only): null
+ConfigMap nx-persistent/nx-postgresql-archive (not in staging):
+  apiVersion: v1
+  data:
+    archive.py: components/postgresql/cloudnative-pg/archive/archive.py 1ae3e529d0da
+    check_recovery.py: components/postgresql/cloudnative-pg/archive/check_recovery.py 55c0e80ae5e2
+    download.py: components/postgresql/cloudnative-pg/archive/download.py b1722f062f85
+    replay.sh: components/postgresql/cloudnative-pg/archive/replay.sh a3c71e9bc4bd
+    virtual-hosted.ini: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
+  kind: ConfigMap
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-archive
+    namespace: nx-persistent
 ConfigMap nx-persistent/nx-postgresql-init (not in staging):
   apiVersion: v1
   data:
@@ -224,7 +239,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
 ConfigMap nx-persistent/nx-postgresql-store-check (not in staging):
   apiVersion: v1
   data:
-    check-object-store.py: components/postgresql/cloudnative-pg/check-object-store.py 13e163f0ba75
+    check-object-store.py: components/postgresql/cloudnative-pg/check-object-store.py 0e6b262615de
     virtual-hosted.ini: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
   kind: ConfigMap
   metadata:
@@ -251,6 +266,173 @@ ConfigMap nx-persistent/nx-postgresql-watchdog (not in staging):
       app.kubernetes.io/part-of: bana-data-layer
     name: nx-postgresql-watchdog
     namespace: nx-persistent
+CronJob nx-persistent/nx-postgresql-drill (not in staging):
+  apiVersion: batch/v1
+  kind: CronJob
+  metadata:
+    annotations:
+      bana-data-layer/cluster: nx-postgresql
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/name: nx-postgresql-drill
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-drill
+    namespace: nx-persistent
+  spec:
+    concurrencyPolicy: Forbid
+    failedJobsHistoryLimit: 1
+    jobTemplate:
+      metadata:
+        labels:
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: nx-postgresql-drill
+          app.kubernetes.io/part-of: bana-data-layer
+      spec:
+        activeDeadlineSeconds: 14400
+        backoffLimit: 0
+        template:
+          metadata:
+            annotations: {}
+            labels:
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: nx-postgresql-drill
+              app.kubernetes.io/part-of: bana-data-layer
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - command:
+                  - sh
+                  - /scripts/replay.sh
+                env:
+                  - name: CLUSTER
+                    value: nx-postgresql
+                  - name: FOLDER
+                    value: /volume/drill
+                  - name: MAX_AGE
+                    value: "1200"
+                  - name: RESULT
+                    value: /dev/termination-log
+                image: ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie
+                name: replay
+                resources:
+                  limits:
+                    cpu: "1"
+                    memory: 512Mi
+                  requests:
+                    cpu: 100m
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - mountPath: /scripts
+                    name: scripts
+                    readOnly: true
+                  - mountPath: /volume
+                    name: data
+            dnsConfig:
+              options:
+                - name: ndots
+                  value: "4"
+            enableServiceLinks: false
+            initContainers:
+              - command:
+                  - python3
+                  - /scripts/download.py
+                env:
+                  - name: BUCKET
+                    value: bana-production
+                  - name: DIRECTORY
+                    value: postgresql
+                  - name: LOGIN
+                    value: /login
+                  - name: AWS_DEFAULT_REGION
+                    value: us-east-1
+                  - name: AWS_REQUEST_CHECKSUM_CALCULATION
+                    value: when_required
+                  - name: AWS_RESPONSE_CHECKSUM_VALIDATION
+                    value: when_required
+                  - name: ENDPOINT
+                    value: https://s3.example.com
+                  - name: CLUSTER
+                    value: nx-postgresql
+                  - name: FOLDER
+                    value: /volume/drill
+                  - name: MAX_AGE
+                    value: "1200"
+                  - name: RESULT
+                    value: /dev/termination-log
+                  - name: PARALLEL
+                    value: "2"
+                image: ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.14.0
+                name: download
+                resources:
+                  limits:
+                    cpu: "1"
+                    memory: 512Mi
+                  requests:
+                    cpu: 100m
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - mountPath: /scripts
+                    name: scripts
+                    readOnly: true
+                  - mountPath: /login
+                    name: login
+                    readOnly: true
+                  - mountPath: /volume
+                    name: data
+            nodeSelector:
+              node.kubernetes.io/pool: stateful
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 26
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 26
+              runAsNonRoot: true
+              runAsUser: 26
+              seccompProfile:
+                type: RuntimeDefault
+            terminationGracePeriodSeconds: 5
+            volumes:
+              - configMap:
+                  name: nx-postgresql-archive
+                name: scripts
+              - name: login
+                secret:
+                  defaultMode: 288
+                  secretName: nx-object-store-credentials
+              - ephemeral:
+                  volumeClaimTemplate:
+                    metadata:
+                      labels:
+                        app.kubernetes.io/managed-by: pulumi
+                        app.kubernetes.io/name: nx-postgresql-drill
+                        app.kubernetes.io/part-of: bana-data-layer
+                    spec:
+                      accessModes:
+                        - ReadWriteOnce
+                      resources:
+                        requests:
+                          storage: 20Gi
+                      storageClassName: csi-sc-vnpaycloud
+                name: data
+    schedule: 0 4 * * 0
+    startingDeadlineSeconds: 3600
+    successfulJobsHistoryLimit: 1
+    suspend: false
+    timeZone: Etc/UTC
 Database nx-persistent/nx-postgresql (not in staging):
   apiVersion: postgresql.cnpg.io/v1
   kind: Database
@@ -578,10 +760,17 @@ Job nx-persistent/nx-postgresql-store-check (not in staging):
   spec:
     activeDeadlineSeconds: 300
     backoffLimit: 3
+    podFailurePolicy:
+      rules:
+        - action: FailJob
+          onExitCodes:
+            operator: In
+            values:
+              - 3
     template:
       metadata:
         annotations:
-          checksum/files: be9bad20dd3bd4c5bd6aecd56eece0b2e92cffb038d2582198432f5f64e754fa
+          checksum/files: 94d82b51d60d4b5a7f331b71d6385ed338b35a059ae036d4aee13672d92b0e56
           checksum/owner: id-of-nx-postgresql-backups-owner
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -598,14 +787,8 @@ Job nx-persistent/nx-postgresql-store-check (not in staging):
                 value: bana-production
               - name: DIRECTORY
                 value: postgresql
-              - name: SETTING
-                value: bana-data-layer:objectStore.path
               - name: LOGIN
                 value: /login
-              - name: OWNER
-                valueFrom:
-                  fieldRef:
-                    fieldPath: metadata.annotations['checksum/owner']
               - name: AWS_DEFAULT_REGION
                 value: us-east-1
               - name: AWS_REQUEST_CHECKSUM_CALCULATION
@@ -614,6 +797,14 @@ Job nx-persistent/nx-postgresql-store-check (not in staging):
                 value: when_required
               - name: ENDPOINT
                 value: https://s3.example.com
+              - name: SETTING
+                value: bana-data-layer:objectStore.path
+              - name: OWNER
+                valueFrom:
+                  fieldRef:
+                    fieldPath: metadata.annotations['checksum/owner']
+              - name: FINAL
+                value: "3"
             image: ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.14.0
             name: store-check
             resources:
@@ -644,7 +835,7 @@ Job nx-persistent/nx-postgresql-store-check (not in staging):
         enableServiceLinks: false
         nodeSelector:
           node.kubernetes.io/pool: default
-        restartPolicy: OnFailure
+        restartPolicy: Never
         securityContext:
           fsGroup: 26
           fsGroupChangePolicy: OnRootMismatch

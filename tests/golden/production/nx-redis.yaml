@@ -18,7 +18,7 @@ ConfigMap nx-broker/nx-redis-backup (not in staging):
   apiVersion: v1
   data:
     common.sh: components/redis/common.sh 5c903f620015
-    download.sh: components/object-store/download.sh 54cb33665a51
+    download.sh: components/object-store/download.sh f46f8af2c711
     dump.sh: components/redis/backup/dump.sh 5cbb79948e42
     growth.lua: components/redis/backup/restore/growth.lua 066435cf4a63
     keys.lua: components/redis/backup/restore/keys.lua 7adffdd93798

@@ -21,7 +21,7 @@ ConfigMap nx-search/nx-typesense (not in staging):
 ConfigMap nx-search/nx-typesense-backup (not in staging):
   apiVersion: v1
   data:
-    download.sh: components/object-store/download.sh 54cb33665a51
+    download.sh: components/object-store/download.sh f46f8af2c711
     fetch.sh: components/typesense/backup/fetch.sh 450dc9ad11d2
     http.sh: components/typesense/http.sh 022715c2240a
     list.sh: components/object-store/list.sh 420ccd413642

@@ -72,13 +72,27 @@ export class ObjectStore {
     const resources = [`arn:aws:s3:::${bucket}`, `arn:aws:s3:::${bucket}/*`];
     const statement = { Effect: "Allow", Principal: [login.access], Action: actions, Resource: resources };
     const policy = JSON.stringify({ Version: "2012-10-17", Statement: [statement] });
-    const digest = createHash("sha256").update(policy).digest("hex");
-    await promisify(execFile)("curl", [
-      ...["--silent", "--show-error", "--fail", "--request", "PUT", "--data-binary", policy],
-      ...["--aws-sigv4", "aws:amz:us-east-1:s3", "--user", `${owner.access}:${owner.secret}`],
-      ...["--header", `x-amz-content-sha256: ${digest}`, `${this.endpoint}/${bucket}?policy=`],
-    ]);
+    await this.#configure("policy", policy);
     this.#login = login;
+  }
+
+  /** Object Lock for a versioned bucket: nobody can delete a version for a day. */
+  async lock(): Promise<void> {
+    const rule = "<Rule><DefaultRetention><Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule>";
+    await this.#configure(
+      "object-lock",
+      `<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled>${rule}</ObjectLockConfiguration>`,
+    );
+  }
+
+  async #configure(part: string, body: string): Promise<void> {
+    await promisify(execFile)("curl", [
+      ...["--silent", "--show-error", "--fail-with-body", "--request", "PUT", "--data-binary", body],
+      ...["--aws-sigv4", "aws:amz:us-east-1:s3", "--user", `${owner.access}:${owner.secret}`],
+      ...["--header", `x-amz-content-sha256: ${createHash("sha256").update(body).digest("hex")}`],
+      ...["--header", `content-md5: ${createHash("md5").update(body).digest("base64")}`],
+      `${this.endpoint}/${bucket}?${part}=`,
+    ]);
   }
 
   /** The environment of a container that copies backups. */

@@ -34,7 +34,7 @@ async function refusalOf(owner: string, variables: NodeJS.ProcessEnv = {}): Prom
 test("after a destroy, the new data layer is told the one step to an empty directory", async () => {
   expect(await refusalOf(first)).toBe("");
   const refusal = await refusalOf(second);
-  expect(refusal).toContain(`has the backups of data layer ${first}, and this one is ${second}.`);
+  expect(refusal).toContain(`has the backups of another data layer, whose ID is ${first}. To get the data back`);
   expect(refusal).toContain(`pulumi config set --path bana-data-layer:objectStore.path ${second}.`);
   expect(await refusalOf(second, { DIRECTORY: `${second}/postgresql` })).toBe("");
   expect(await refusalOf(first)).toBe("");
@@ -54,5 +54,18 @@ test("backups are taken over for a recovery, not by a new database of the same n
   );
   expect(await refusalOf(first)).toBe("");
   expect(await refusalOf(second, { ...takeOver, CLUSTERS: "nx-postgresql-b" })).toBe("");
-  expect(await refusalOf(first)).toContain(`has the backups of data layer ${second}`);
+  expect(await refusalOf(first)).toContain(`whose ID is ${second}`);
+});
+
+test("after a takeover, a restore never takes the new layer's backup unasked", async () => {
+  const download = async () => (await store.script("download.sh", { FROM: "latest" })).output;
+  const [older, former, own] = ["20200101T030000Z", "20200102T030000Z", "29990101T030000Z"];
+  expect(await refusalOf(first)).toBe("");
+  for (const name of [older, former]) await store.add(name, "keys");
+  expect(await download()).toContain(`backup ${former} was read`);
+  expect(await refusalOf(second, { TAKE_OVER: first })).toBe("");
+  expect(await download()).toContain(`backup ${former} was read`);
+  await store.add(own, "nothing");
+  expect(await download()).toContain(`--from ${former} is the former layer's last, --from ${own} this one's newest`);
+  expect((await store.script("download.sh", { FROM: own })).code).toBe(0);
 });

@@ -83,6 +83,7 @@ test("what copies backups goes through the proxy, and its policies lead there", 
     new Set([
       "ObjectStore nx-postgresql",
       "Job nx-postgresql-store-check",
+      "CronJob nx-postgresql-drill",
       ...["redis", "typesense"].flatMap((store) => [`CronJob nx-${store}-backup`, `CronJob nx-${store}-restore`]),
     ]),
   );

@@ -20,7 +20,8 @@ interface Metadata {
 
 export interface CronJobObject {
   readonly metadata: Metadata;
-  readonly status?: { readonly lastSuccessfulTime?: string };
+  readonly spec?: { readonly suspend?: boolean };
+  readonly status?: { readonly lastSuccessfulTime?: string; readonly lastScheduleTime?: string };
 }
 
 export interface JobObject {
@@ -34,17 +35,22 @@ export interface JobObject {
 
 interface Terminated {
   readonly exitCode: number;
+  readonly reason?: string;
   readonly finishedAt?: string;
   /** Of a backup: its name, and below it the names of all backups in the store (`upload.sh`). */
   readonly message?: string;
 }
 
+interface ContainerStatus {
+  readonly state?: { readonly terminated?: Terminated };
+}
+
 export interface PodObject {
   readonly metadata: Metadata;
   readonly status?: {
-    readonly containerStatuses?: readonly {
-      readonly state?: { readonly terminated?: Terminated };
-    }[];
+    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
+    readonly initContainerStatuses?: readonly ContainerStatus[];
+    readonly containerStatuses?: readonly ContainerStatus[];
   };
 }
 
@@ -76,12 +82,16 @@ export const jobStores: readonly JobStore[] = [
   },
 ];
 
-/** All that is known about the backups of a store at one moment: objects of its namespace. */
-export interface JobBackups {
-  readonly store: JobStore;
+/** Objects of one namespace. */
+export interface JobObjects {
   readonly cronJobs: readonly CronJobObject[];
   readonly jobs: readonly JobObject[];
   readonly pods: readonly PodObject[];
+}
+
+/** All that is known about the backups of a store at one moment. */
+export interface JobBackups extends JobObjects {
+  readonly store: JobStore;
   /** The names of the backups in the store, or why they are not known. Unset: the store was not asked. */
   readonly stored?: readonly string[] | string;
 }
@@ -148,11 +158,11 @@ function limitOf(jobs: readonly JobObject[]): number {
   return known === 0 ? HOUR : Math.max(15 * MINUTE, 3 * known);
 }
 
-const conditionOf = ({ status }: JobObject, type: string) =>
+export const conditionOf = ({ status }: JobObject, type: string) =>
   status?.conditions?.find((each) => each.type === type && each.status === "True");
 
 /** The Jobs among these that hang, with the seconds since their start. */
-const hanging = (jobs: readonly JobObject[], now: number) =>
+export const hanging = (jobs: readonly JobObject[], now: number) =>
   jobs
     .filter((job) => !conditionOf(job, "Complete") && !conditionOf(job, "Failed"))
     .map((job) => ({ job, age: seconds(job.status?.startTime ?? new Date(now).toISOString(), now) }))

@@ -47,7 +47,10 @@ interface RecoveryWindow {
 
 export interface ObjectStoreObject {
   readonly metadata: Metadata;
-  readonly spec: { readonly configuration: { readonly destinationPath: string } };
+  readonly spec: {
+    readonly configuration: { readonly destinationPath: string };
+    readonly instanceSidecarConfiguration?: { readonly resources?: object };
+  };
   /** By server name, of clusters that no longer exist too. */
   readonly status?: { readonly serverRecoveryWindow?: Readonly<Record<string, RecoveryWindow>> };
 }

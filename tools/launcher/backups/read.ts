@@ -8,7 +8,15 @@ import { namespace } from "../../../components/postgresql/cloudnative-pg/names.t
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { storedBackups } from "../restore/stored.ts";
-import { jobStores, leftNames, type CronJobObject, type JobBackups, type JobObject, type PodObject } from "./jobs.ts";
+import {
+  jobStores,
+  leftNames,
+  type CronJobObject,
+  type JobBackups,
+  type JobObject,
+  type JobObjects,
+  type PodObject,
+} from "./jobs.ts";
 import type { Archiver, BackupObject, ClusterObject, ObjectStoreObject, PostgresqlBackups } from "./objects.ts";
 
 const TIMEOUT_MS = 30_000;
@@ -35,21 +43,18 @@ export async function readPostgresqlBackups(cluster: ClusterApi, kubectl: Kubect
   return { clusters, backups, stores, archivers: Object.fromEntries(await Promise.all(answers)) };
 }
 
-/** Everything that {@link JobBackups} has, of every store. */
-export async function readJobBackups(cluster: ClusterApi): Promise<JobBackups[]> {
-  const batch = "batch/v1";
-  return Promise.all(
-    jobStores.map(async (store) => {
-      const { namespace } = store.backup;
-      const [cronJobs, jobs, pods] = await Promise.all([
-        cluster.list<CronJobObject>({ apiVersion: batch, kind: "CronJob" }, namespace),
-        cluster.list<JobObject>({ apiVersion: batch, kind: "Job" }, namespace),
-        cluster.pods<PodObject>(namespace),
-      ]);
-      return { store, cronJobs, jobs, pods };
-    }),
-  );
+export async function readJobObjects(cluster: ClusterApi, namespace: string): Promise<JobObjects> {
+  const [cronJobs, jobs, pods] = await Promise.all([
+    cluster.list<CronJobObject>({ apiVersion: "batch/v1", kind: "CronJob" }, namespace),
+    cluster.list<JobObject>({ apiVersion: "batch/v1", kind: "Job" }, namespace),
+    cluster.pods<PodObject>(namespace),
+  ]);
+  return { cronJobs, jobs, pods };
 }
+
+/** Everything that {@link JobBackups} has, of every store. */
+export const readJobBackups = (cluster: ClusterApi): Promise<JobBackups[]> =>
+  Promise.all(jobStores.map(async (store) => ({ store, ...(await readJobObjects(cluster, store.backup.namespace)) })));
 
 /** Asks the object store for its backups if no backup has left their names in the cluster. */
 export async function withStored(kubectl: Kubectl, known: JobBackups): Promise<JobBackups> {

@@ -14,6 +14,12 @@ export interface BaseBackup {
 /** Order of backups in a report. */
 export const newestFirst = (a: BaseBackup, b: BaseBackup): number => ((a.started ?? "") < (b.started ?? "") ? 1 : -1);
 
+/** A period in which every moment can be recovered. */
+export interface Stretch {
+  readonly first: string;
+  readonly last: string;
+}
+
 /** The backups of one server. */
 export interface ServerReport {
   /** "PostgreSQL", "Redis" */
@@ -34,6 +40,14 @@ export interface ServerReport {
   readonly first?: string;
   /** The last moment that can be recovered to. Unset: it is not known. */
   readonly last?: string;
+  /** Stretches before `first`, each ended by a missing WAL file. */
+  readonly earlier?: readonly Stretch[];
+  /** The missing WAL file that ends the last stretch. */
+  readonly missing?: string;
+  /** The verdict of the last drill that passed. */
+  readonly drill?: string;
+  /** What is wrong, and cannot be repaired. */
+  readonly warnings?: readonly string[];
   /** Age of the last archived change log in seconds. Unset: the store has none, or it is not known. */
   readonly logAge?: number;
   /** What is wrong, each with the command that fixes it or shows its cause. */

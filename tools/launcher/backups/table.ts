@@ -6,17 +6,18 @@ import type { BaseBackup, ServerReport } from "./report.ts";
 const LISTED = 10;
 
 /** "2026-01-15 10:30:00 UTC" */
-const time = (text: string): string => `${new Date(text).toISOString().slice(0, 19).replace("T", " ")} UTC`;
+export const time = (text: string): string => `${new Date(text).toISOString().slice(0, 19).replace("T", " ")} UTC`;
 
-function range({ restores, backups, unknown, first, last, state }: ServerReport): string {
+function range({ restores, backups, unknown, first, last, state, missing }: ServerReport): string {
   if (restores === "each backup") {
     if (backups.some((backup) => backup.state === "completed")) return "each completed backup, by its name";
     return unknown === undefined ? "nothing" : `not known: ${unknown}`;
   }
   if (first === undefined) return "nothing";
   if (last === undefined) return `from ${time(first)}`;
-  // Of a deleted server only its base backups are known; WAL after the last of them is in the archive too.
-  if (state === "deleted") return `from ${time(first)} to at least ${time(last)}`;
+  if (missing !== undefined) return `from ${time(first)} to about ${time(last)}`;
+  // No server is there to tell the last commit, only when its file was archived.
+  if (state === "deleted") return `from ${time(first)} to about ${time(last)}, or all that is archived: latest`;
   return `from ${time(first)} to ${time(last)}, or all that is archived: latest`;
 }
 
@@ -27,15 +28,18 @@ function line({ name, started, seconds, state, error }: BaseBackup): string {
 }
 
 function serverLines(report: ServerReport): string[] {
-  const { store, server, state, place, backups, logAge, problems } = report;
+  const { store, server, state, place, backups, logAge, problems, earlier = [], drill, warnings = [] } = report;
   const hidden = backups.length - LISTED;
   return [
     `${store}, ${server}${state === "running" ? "" : ` (${state})`}, in ${place}`,
     `  can be recovered: ${range(report)}`,
+    ...earlier.toReversed().map(({ first, last }) => `    and from ${time(first)} to about ${time(last)}`),
+    ...(drill === undefined ? [] : [`  ${drill}`]),
     ...(logAge === undefined ? [] : [`  last WAL archived ${duration(logAge)} ago`]),
     ...(state === "deleted" ? [] : [backups.length === 0 ? "  no backups" : "  backups:"]),
     ...backups.slice(0, LISTED).map((backup) => `  ${line(backup)}`),
     ...(hidden > 0 ? [`    and ${hidden} older ones, which --json lists`] : []),
+    ...warnings.map((warning) => `  WARNING: ${warning}`),
     ...problems.map((problem) => `  PROBLEM: ${problem}`),
   ];
 }

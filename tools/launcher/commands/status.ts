@@ -2,12 +2,14 @@ import type { V1ConfigMap, V1Node } from "@kubernetes/client-node";
 import { openClusterApi, type ClusterApi, type List } from "../../../components/cluster/api.ts";
 import { hostAndPort } from "../../../components/contract/address.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
+import { drillName } from "../../../components/postgresql/cloudnative-pg/endpoints.ts";
 import { namespace as postgresql } from "../../../components/postgresql/cloudnative-pg/names.ts";
 import { searchWorkers } from "../../../components/search/endpoint.ts";
 import { workers } from "../../../components/search/pods.ts";
 import { status } from "../../local/index.ts";
+import { drillReport } from "../backups/drill.ts";
 import { jobReports, jobStores } from "../backups/jobs.ts";
-import { readJobBackups } from "../backups/read.ts";
+import { readJobBackups, readJobObjects } from "../backups/read.ts";
 import { verifyServers, type Served } from "../status/certificates.ts";
 import type { FailedProbe } from "../status/failed-probes.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
@@ -16,7 +18,7 @@ import { LostPods } from "../status/pods-on-lost-nodes.ts";
 import { nodeReport } from "../status/node-reports.ts";
 import { operatedObjectReports } from "../status/operated-objects.ts";
 import { type EndpointSlice, operatorReports, type PostgresqlCluster } from "../status/operator-reports.ts";
-import { isFine, type Pod, podLines } from "../status/pod-lines.ts";
+import { isFine, type Pod, podLines, withoutRetried } from "../status/pod-lines.ts";
 import { firingAlerts } from "../status/prometheus.ts";
 import { check, failure, joined, problems, type Report } from "../status/report.ts";
 import { type ChoosePod, problemsOf } from "../status/store-checks.ts";
@@ -105,8 +107,9 @@ async function podReport(target: Target, api: ClusterApi): Promise<Report & { re
         lines: [`nodes    unknown    they could not be listed. See why: ${kubectlHint(target)} get nodes`],
         isWell: true,
       };
-  const lines = podLines(pods.items, events.items, keptJobs, (pod) => lost.has(pod));
-  const isWell = pods.items.every((pod) => isFine(pod, keptJobs));
+  const current = withoutRetried(pods.items);
+  const lines = podLines(current, events.items, keptJobs, (pod) => lost.has(pod));
+  const isWell = current.every((pod) => isFine(pod, keptJobs));
   return { ...joined([nodes, { lines, isWell }, pods.unread, events.unread]), lost };
 }
 
@@ -174,6 +177,11 @@ function clusterChecks(target: Target, api: ClusterApi): Promise<Report>[] {
       const late = reports.flatMap((report) => report.problems.map((problem) => `${report.store}: ${problem}`));
       return problems("backups  failing", late);
     }),
+    check("backups", async () => {
+      const drill = drillReport(await readJobObjects(api, postgresql), Date.now(), hint);
+      const passed = drill?.passed === undefined ? [] : [`backups  drill      ${drill.passed}`];
+      return joined([{ lines: passed, isWell: true }, problems("backups  failing", drill?.problems ?? [])]);
+    }),
     check("alert", async () =>
       problems("alert    firing", hasMonitoring(target) ? await firingAlerts(await kubectlFor(target)) : []),
     ),
@@ -213,6 +221,9 @@ async function readyPods(api: ClusterApi, { namespace, service }: Connection): P
 }
 
 /** Jobs of backups, whose failed pods stay for their logs. Their problems are those of `npm run backups`. */
-const keptJobs: readonly string[] = jobStores
-  .flatMap(({ backup, restore }) => [backup, restore])
-  .map(({ pods }) => pods["app.kubernetes.io/name"]);
+const keptJobs: readonly string[] = [
+  ...jobStores
+    .flatMap(({ backup, restore }) => [backup, restore])
+    .map(({ pods }) => pods["app.kubernetes.io/name"] ?? ""),
+  drillName,
+];

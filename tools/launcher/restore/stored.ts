@@ -38,14 +38,23 @@ export async function storedBackups(
   { namespace, template }: { readonly namespace: string; readonly template: string },
 ): Promise<readonly string[]> {
   const found = await outputOf(kubectlIn(kubectl, namespace, ["get", "cronjob", template, "--output=json"]));
-  const name = await createJob(kubectl, namespace, listJob(JSON.parse(found) as RestoreTemplate));
+  const lines = await askStore(kubectl, namespace, listJob(JSON.parse(found) as RestoreTemplate));
+  return lines
+    .filter((line) => /^\d{8}T\d{6}Z$/.test(line))
+    .sort()
+    .reverse();
+}
+
+/**
+ * Runs a Job of {@link shortJob}, and deletes it.
+ * @returns what it printed
+ * @throws Error if it fails
+ */
+export async function askStore(kubectl: Kubectl, namespace: string, job: object): Promise<readonly string[]> {
+  const name = await createJob(kubectl, namespace, job);
   try {
     const { isComplete, lines } = await follow(kubectl, namespace, name, () => undefined);
-    if (isComplete)
-      return lines
-        .filter((line) => /^\d{8}T\d{6}Z$/.test(line))
-        .sort()
-        .reverse();
+    if (isComplete) return lines;
     throw new Error(`the object store cannot be read: ${lines.at(-1) ?? `no answer in ${LIMIT} s`}`);
   } finally {
     await outputOf(kubectlIn(kubectl, namespace, ["delete", "job", name, "--wait=false", "--ignore-not-found"]));
@@ -66,19 +75,20 @@ export function listJob({ metadata, spec }: RestoreTemplate): object {
     command: ["sh", "-c", script],
     volumeMounts: download.volumeMounts?.filter(isKept) ?? [],
   };
-  return {
-    apiVersion: "batch/v1",
-    kind: "Job",
-    metadata: { generateName: `${metadata.name}-list-`, labels: metadata.labels },
-    spec: {
-      backoffLimit: 0,
-      activeDeadlineSeconds: LIMIT,
-      // If this program is interrupted, nobody else deletes it.
-      ttlSecondsAfterFinished: LIMIT,
-      template: {
-        metadata: { labels: metadata.labels },
-        spec: { ...pod, initContainers: [], containers: [container], volumes: pod.volumes?.filter(isKept) ?? [] },
-      },
-    },
-  };
+  const volumes = pod.volumes?.filter(isKept) ?? [];
+  return shortJob(metadata, { ...pod, initContainers: [], containers: [container], volumes });
 }
+
+/** A Job with one attempt, named and labelled after the object whose access to the store it has. */
+export const shortJob = ({ name, labels }: RestoreTemplate["metadata"], pod: object): object => ({
+  apiVersion: "batch/v1",
+  kind: "Job",
+  metadata: { generateName: `${name}-list-`, labels },
+  spec: {
+    backoffLimit: 0,
+    activeDeadlineSeconds: LIMIT,
+    // If this program is interrupted, nobody else deletes it.
+    ttlSecondsAfterFinished: LIMIT,
+    template: { metadata: { labels }, spec: { ...pod, restartPolicy: "Never" } },
+  },
+});

@@ -48,6 +48,13 @@ export function podLines(
   });
 }
 
+/** Leaves out the failed attempts of Jobs that then succeeded. */
+export function withoutRetried(pods: readonly Pod[]): Pod[] {
+  const jobOf = ({ metadata }: Pod) => metadata.labels?.["batch.kubernetes.io/controller-uid"];
+  const succeeded = new Set(pods.flatMap((pod) => (pod.status.phase === "Succeeded" ? (jobOf(pod) ?? []) : [])));
+  return pods.filter((pod) => pod.status.phase !== "Failed" || !succeeded.has(jobOf(pod) ?? ""));
+}
+
 /** The probes that make a pod unready fail before its condition changes, and the kubelet may report only one in five minutes. */
 const PROBE_LEAD_MS = 300_000;
 

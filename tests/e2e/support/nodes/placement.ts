@@ -31,11 +31,11 @@ export async function sharingNodes(): Promise<string[]> {
 const patience = { timeout: 300, interval: 3 };
 
 /** Waits until every pod is ready, and PostgreSQL's servers replicate. */
-export async function allReady(): Promise<void> {
+export async function allReady(instances?: number): Promise<void> {
   await eventually(async () => {
     const unready = (await workloadPods()).filter((pod) => !isReady(pod)).map(({ metadata }) => metadata.name);
     if (unready.length > 0) throw new Error(`not ready: ${unready.join(", ")}`);
-    await isWhole();
+    await isWhole(instances);
   }, patience);
 }
 

@@ -45,7 +45,7 @@ export async function sqlIn(pod: Named, statements: string): Promise<string> {
 export const sql = async (statements: string): Promise<string> => sqlIn(await primaryPod(), statements);
 
 /** Throws unless all servers are Ready, and all replicas stream and have a usable copy of Debezium's slot. */
-export async function isWhole(): Promise<void> {
+export async function isWhole(instances = servers): Promise<void> {
   const { phase, readyInstances, currentPrimary } = (await cluster()).status;
   const pods = await serverPods();
   const streaming = await sql(
@@ -62,11 +62,11 @@ export async function isWhole(): Promise<void> {
       ),
   );
   const state = { phase, readyInstances, ready: pods.filter(isReady).length, streaming, copies };
-  const replicas = servers - 1;
+  const replicas = instances - 1;
   const whole = {
     phase: "Cluster in healthy state",
-    readyInstances: servers,
-    ready: servers,
+    readyInstances: instances,
+    ready: instances,
     streaming: String(replicas),
     copies: Array.from({ length: replicas }, () => "1"),
   };

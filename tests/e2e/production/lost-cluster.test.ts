@@ -1,0 +1,185 @@
+/** "A lost cluster" of docs/backups.md as printed. The bucket dies with the cluster, so docs/second-bucket.md carries it over. */
+import { spawn, type ChildProcess } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { basename, delimiter, join } from "node:path";
+import { parse, stringify } from "yaml";
+import { ObjectStore } from "../../integration/scripts/object-store.ts";
+import { rcloneFolder } from "../../integration/scripts/store-programs.ts";
+import { ApplicationPod } from "../support/application-pod.ts";
+import { attempt, succeed } from "../support/command.ts";
+import { mergeConfiguration } from "../support/configuration-file.ts";
+import { eventually } from "../support/eventually.ts";
+import { kubectlCommand } from "../support/kubernetes.ts";
+import { launch } from "../support/launcher.ts";
+import { commandsOf, splitAt } from "../support/page.ts";
+import { secretData } from "../support/postgresql.ts";
+import { backUp } from "../support/production/backup-jobs.ts";
+import { archiveAll, primaryOf, reportOn } from "../support/production/backups.ts";
+import { drill } from "../support/production/bucket.ts";
+import { primaryPod, sqlIn } from "../support/production/cluster.ts";
+import { declareShop, isEqual, runExample, startShop } from "../support/search.ts";
+import { session } from "../support/session.ts";
+import { configure, planned } from "../support/stack.ts";
+
+const vault = new ObjectStore(27080);
+const port = 27081;
+let forward: ChildProcess | undefined;
+let remotes: NodeJS.ProcessEnv;
+let before: { readonly rows: string; readonly documents: number; readonly client: Record<string, string> };
+
+const connect = (store: string, ...args: string[]) => launch(["connect", store, "--", ...args]);
+const client = { namespace: "nx-backend", name: "nx-client-reports" };
+const products = "select * from sale.products order by id";
+
+/** Makes the embedded cluster's bucket the remote `store`, and the locked one `vault`. */
+async function openRemotes(): Promise<void> {
+  forward?.kill();
+  const { command, args } = kubectlCommand([
+    "port-forward",
+    "--namespace=object-store",
+    "service/versitygw",
+    `${port}:7070`,
+  ]);
+  const started = spawn(command, args, { stdio: ["ignore", "pipe", "inherit"] });
+  forward = started;
+  await once(started.stdout, "data");
+  started.stdout.resume();
+  const login = await secretData({ namespace: "object-store", name: "versitygw" });
+  const locked = Object.entries(vault.environment()).filter(([name]) => name.startsWith("RCLONE_CONFIG_STORE_"));
+  remotes = {
+    ...Object.fromEntries(
+      locked.flatMap(([name, value]) => [[name, value] as const, [name.replace("STORE", "VAULT"), value] as const]),
+    ),
+    RCLONE_CONFIG: "",
+    RCLONE_CONFIG_STORE_ENDPOINT: `http://127.0.0.1:${port}`,
+    RCLONE_CONFIG_STORE_ACCESS_KEY_ID: login["ROOT_ACCESS_KEY_ID"],
+    RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY: login["ROOT_SECRET_ACCESS_KEY"],
+  };
+}
+
+async function shell(...lines: readonly string[]): Promise<Parameters<typeof attempt>> {
+  const { checkout, pulumi } = session();
+  const env = { ...pulumi.env, ...remotes, PATH: [await rcloneFolder(), pulumi.env["PATH"]].join(delimiter) };
+  return ["bash", ["-eo", "pipefail", "-c", lines.join("\n")], { cwd: checkout, env }];
+}
+const type = async (lines: readonly string[]) => succeed(...(await shell(...lines)));
+
+const page = (file: string, title: string, values = {}) =>
+  commandsOf(`docs/${file}`, title, {
+    "BUCKET/NEW_PATH": "bana",
+    "BUCKET/PATH": "bana",
+    "LOCKED/PATH": "backups",
+    "--context NAME": `--state ${basename(session().stateDir)}`,
+    "pulumi up": "pulumi up --yes --skip-preview --non-interactive",
+    ...values,
+  });
+const steps = () => {
+  const [deploy, rest] = splitAt(page("backups.md", "A lost cluster"), "npm run restore");
+  const [restore, check] = splitAt(rest, "npm run status");
+  return { deploy, restore, check };
+};
+
+beforeAll(async () => {
+  await vault.start({ isVersioned: true });
+  await vault.lock();
+  await configure("tls.mode", "required");
+  await configure("clients.reports.redis.prefixes[0]", "reports:");
+  await configure("clients.reports.typesense.search[0]", "products");
+  await declareShop();
+  await runExample();
+  await connect("redis", "set", "reports:kept", "in-backup");
+  await connect("typesense", "POST", "/collections", '{"name":"own","fields":[{"name":"text","type":"string"}]}');
+  await connect("typesense", "POST", "/collections/own/documents", '{"id":"1","text":"in-backup"}');
+  await backUp({ namespace: "nx-broker", name: "nx-redis-backup" }, "last", "Complete");
+  await backUp({ namespace: "nx-search", name: "nx-typesense-backup" }, "last", "Complete");
+  await eventually(async () => (await reportOn("nx-postgresql"))?.first !== undefined, { timeout: 180 });
+  await sqlIn(await primaryPod(), "insert into sale.products (title, price) values ('after the backups', 1)");
+  before = {
+    documents: await isEqual(),
+    rows: await sqlIn(await primaryPod(), products),
+    client: await secretData(client),
+  };
+  await archiveAll(await primaryPod());
+  await openRemotes();
+});
+afterAll(async () => {
+  forward?.kill();
+  await vault.remove();
+});
+
+let leak: string;
+
+test("the locked copy keeps its versions from whoever has its key", async () => {
+  await type(page("second-bucket.md", "Copy"));
+  const copied = Date.now();
+  await eventually(() => Date.now() > copied + 2000, { interval: 0.5 });
+  leak = new Date(copied + 1000).toISOString();
+  await type([
+    "rclone delete vault:backups/postgresql/nx-postgresql/base",
+    "echo forged | rclone rcat vault:backups/postgresql/owner",
+  ]);
+  const purge = await attempt(...(await shell("rclone backend cleanup-hidden vault:backups")));
+  expect(purge.stderr).toMatch(/AccessDenied|InvalidRequest|WORM|lock/i);
+});
+
+test("the cluster and the state are lost, and a new layer is told the way to the data, once", async () => {
+  const { configFile, stateDir, checkout } = session();
+  const { config } = parse(readFileSync(configFile, "utf8")) as { config: Record<string, unknown> };
+  // The new cluster's gateway has other keys.
+  delete config["bana-data-layer:objectStore"];
+  await launch(["down"]);
+  const program = join(checkout, "tests/e2e/support/production/new-cluster.ts");
+  await succeed(process.execPath, [program, basename(stateDir), join(checkout, ".state/test/new-cluster")]);
+  mergeConfiguration(stringify(config));
+  await openRemotes();
+  await type(page("second-bucket.md", "Copy back", { TIME: leak }));
+
+  const { code, stdout, stderr } = await attempt(...(await shell("pulumi up --yes --skip-preview --non-interactive")));
+  expect(code).not.toBe(0);
+  const diagnostics = (stdout + stderr).split("Diagnostics:").at(-1) ?? "";
+  expect(diagnostics.match(/whose ID is \w{16}\. To get the data back/g)).toHaveLength(1);
+});
+
+test("the page's steps bring all three stores back", async () => {
+  const { deploy, restore, check } = steps();
+  const began = Date.now();
+  expect(await type(deploy)).toContain("backup.info");
+  await type(restore);
+  console.info(`From the first command to restored stores: ${Math.round((Date.now() - began) / 1000)} s`);
+  const primary = await primaryOf("nx-postgresql-b");
+  expect(await sqlIn(primary, products)).toBe(before.rows);
+  expect(await connect("redis", "get", "reports:kept")).toContain("in-backup");
+  expect(await connect("typesense", "GET", "/collections/own/documents/1")).toContain("in-backup");
+  await eventually(() => type(check), { timeout: 600, interval: 10 });
+  await archiveAll(primary);
+  await backUp(drill, "after", "Complete");
+});
+
+test("applications work with their new logins, and search follows", async () => {
+  const { APP_ENV_REDIS_PASSWORD, APP_ENV_TLS_CA } = await secretData(client);
+  expect(
+    [APP_ENV_REDIS_PASSWORD, APP_ENV_TLS_CA].filter((value = "") => Object.values(before.client).includes(value)),
+  ).toEqual([]);
+  const reports = new ApplicationPod("reports", "client-rights.mjs", {
+    namespace: client.namespace,
+    secret: client.name,
+  });
+  await Promise.all([reports.start(), startShop()]);
+  expect(await reports.run(["redis", "get reports:kept"], { timeout: 60 })).toBe('["in-backup"]');
+  await sqlIn(
+    await primaryOf("nx-postgresql-b"),
+    "insert into sale.products (title, price) values ('after the loss', 1)",
+  );
+  expect(await isEqual()).toBe(before.documents + 1);
+  await eventually(async () =>
+    expect(await reports.run(["search", "products"], { timeout: 60 })).toContain("after the loss"),
+  );
+  expect(await planned()).toEqual([]);
+});
+
+test("a restore without --from does not take the new layer's backup", async () => {
+  await backUp({ namespace: "nx-broker", name: "nx-redis-backup" }, "first", "Complete");
+  const { code, stdout } = await attempt(...(await shell(steps().restore[0] ?? "")));
+  expect([code, stdout]).toEqual([1, expect.stringContaining("is the former layer's last")]);
+});

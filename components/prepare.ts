@@ -102,6 +102,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
       },
       kafkaUser: applicationUser(),
       captureSlot: capture.slot,
+      debezium: given.debezium,
       maxConnections: given.postgresql.maxConnections,
     }),
     observeObjects(cluster, { hasStrimzi: usesStrimzi(given) }),

@@ -10,6 +10,8 @@ spec:
       # Without these fields, nx-backend accepts the Deployment, and refuses its pods.
       securityContext: { runAsNonRoot: true, runAsUser: 1000, seccompProfile: { type: RuntimeDefault } }
       automountServiceAccountToken: false
+      # Lets Alpine's resolver find the Services whatever the node's search domains answer.
+      dnsConfig: { options: [{ name: ndots, value: "4" }] }
       terminationGracePeriodSeconds: 1
       containers:
         - name: greetings

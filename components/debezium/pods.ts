@@ -64,13 +64,6 @@ export const workerProperties = (
   });
 };
 
-const schemaOf = (captured: string): string => captured.split(".")[0] ?? captured;
-
-/** The schemas of the declared schemas and tables. */
-export const capturedSchemas = ({ capture: declared }: DebeziumSettings): string[] => [
-  ...new Set(declared.map(schemaOf)),
-];
-
 /** The declared schemas and tables as `table.include.list`: regular expressions for table names, in the order of a snapshot. */
 const capturedTables = ({ capture: declared }: DebeziumSettings): string =>
   [capture.firstTable, ...declared, capture.lastTable]
@@ -85,6 +78,17 @@ const skipBadEvents = {
   "producer.override.max.block.ms": "9223372036854775807",
   "producer.override.delivery.timeout.ms": "2147483647",
 };
+
+/** The worker's converters write no schemas. Their options count in a connector only if it names the converter too. */
+const withSchemas = ({ jsonSchemas }: DebeziumSettings): Record<string, string> =>
+  Object.fromEntries(
+    ["key", "value"]
+      .filter((part) => jsonSchemas.includes(part))
+      .flatMap((part) => [
+        [`${part}.converter`, "org.apache.kafka.connect.json.JsonConverter"],
+        [`${part}.converter.schemas.enable`, "true"],
+      ]),
+  ) as Record<string, string>;
 
 /**
  * What TLS adds to the connector's configuration. The mode comes with the worker's Secret: on the way to `off`, a new worker must become
@@ -136,6 +140,7 @@ export const connectorConfig = (
     // By default Debezium skips `truncate`, and a consumer would keep the rows.
     "skipped.operations": "none",
     "decimal.handling.mode": settings.numericFormat,
+    ...withSchemas(settings),
     // ISO 8601. As a number of microseconds, a month is 30.4375 days.
     "interval.handling.mode": "string",
     "max.queue.size.in.bytes": String(queueBytes),

@@ -11,7 +11,7 @@ import { clusterProvider, type ProviderRoute } from "./provider.ts";
 import { ForeignDataLayer } from "./refusal.ts";
 import { replaceFormerObjects, standbyFirst } from "./replacement.ts";
 import { refusalOfSizes } from "./sizes.ts";
-import { beginTakeover, endTakeover, serversOf } from "./takeover.ts";
+import { beginTakeover, continueCapture, endTakeover, serversOf } from "./takeover.ts";
 import { refusalOfPasswords } from "./unusable-passwords.ts";
 import { refusalOfFormerState, refusalOfNewState, refusalOfState } from "./state-refusals.ts";
 
@@ -63,7 +63,7 @@ export class Ownership {
     const { found, api } = this.#args;
     if (found.former === undefined) return [this.#note];
     const ofAll = [this.#note, keepValues(found.former), replaceFormerObjects(api)];
-    return found.former.handMade ? [...ofAll, standbyFirst()] : ofAll;
+    return found.former.handMade ? [...ofAll, standbyFirst(), continueCapture(api, found.former.handMade)] : ofAll;
   }
 
   /** What is left to do before the cluster names the state as its owner. */
@@ -122,7 +122,8 @@ export class Ownership {
         (await refusalOfSelectors(api, serversOf(existing))) ??
         refusalOfSizes(existing) ??
         (found.former && refusalOfPasswords(found.former, this.#passwords)) ??
-        (found.former?.handMade && (await (await comparison()).refusalOfDifferences(api, this.#planned)));
+        (found.former?.handMade &&
+          (await (await comparison()).refusalOfDifferences(api, this.#planned, found.former.handMade.capture)));
       if (refusal === undefined && found.former && objects.length > 0) {
         await beginTakeover(api, existing, found.former.handMade);
       }

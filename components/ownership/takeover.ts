@@ -1,12 +1,16 @@
 /** What a takeover does before the first and after the last object of the new state. */
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterApi } from "../cluster/api.ts";
+import { withLabels, type ClusterApi, type LiveObject } from "../cluster/api.ts";
 import { log } from "../contract/messages.ts";
 import { psql } from "../contract/psql.ts";
-import type { HandMade } from "./hand-made/facts.ts";
+import { debezium, registration } from "../debezium/endpoint.ts";
+import { acceptCommand } from "./hand-made/comparison/difference.ts";
+import type { ConnectorConfig } from "./hand-made/connectors.ts";
+import { positionLoss, type HandMade } from "./hand-made/facts.ts";
+import { beginHandover, endHandover } from "./hand-made/handover.ts";
 import { warningOfFormerTools } from "./hand-made/former-tools.ts";
 import { labelPods } from "./hand-made/labels.ts";
-import { save } from "./hand-made/saved.ts";
+import { save, savedFacts } from "./hand-made/saved.ts";
 import { stepFor, table, type Succession } from "./takeover-plan.ts";
 
 interface PodMaker {
@@ -37,8 +41,43 @@ export async function beginTakeover(
   if (handMade === undefined) return;
   // Jobs have done their work, and cannot be created from what they are now.
   const objects = existing.map(({ live }) => live).filter(({ kind }) => kind !== "Job");
+  const worker = objects.find(({ kind, metadata }) => kind === "Deployment" && metadata.name === debezium.name);
+  const { capture } = handMade;
+  if (worker && capture && capture.obstacle === undefined && (await savedFacts(api)) === undefined)
+    await beginHandover(api, capture, acceptCommand(worker, [positionLoss]));
   await save(api, objects, handMade);
   await labelPods(api, serversOf(existing));
+}
+
+const primary = { namespace: "nx-persistent", pod: "nx-postgresql-primary-0", container: "postgresql" };
+
+/** Gives the new connector the former one's position, before its Job registers it. */
+export function continueCapture(api: ClusterApi, { capture }: HandMade): pulumi.ResourceTransformation {
+  if (capture === undefined || capture.obstacle !== undefined) return () => undefined;
+  const { namespace, name } = debezium;
+  const hook = new pulumi.ResourceHook("continue-former-connector", async () => {
+    const [files, pods] = await Promise.all([
+      api.read<LiveObject>({ apiVersion: "v1", kind: "ConfigMap", metadata: { namespace, name } }),
+      api.pods<LiveObject>(namespace, `${withLabels(debezium.pods)}&fieldSelector=status.phase%3DRunning`),
+    ]);
+    // The former worker's pod has the same labels, until it has ended.
+    const own = pods.find(({ metadata }) => metadata.annotations?.["checksum/cdc-user"] && !metadata.deletionTimestamp);
+    if (own === undefined) throw new Error(`no pod of ${name} runs. Update again when one does`);
+    const config = JSON.parse(
+      String((files?.data as ConnectorConfig | undefined)?.["connector.json"]),
+    ) as ConnectorConfig;
+    if (config["topic.prefix"] !== capture.prefix) return;
+    await endHandover(api, capture, {
+      name,
+      config,
+      primary,
+      worker: { namespace, pod: own.metadata.name, container: "debezium" },
+    });
+  });
+  return ({ type, name: job, props, opts }) =>
+    type === "kubernetes:batch/v1:Job" && job === registration.pods["app.kubernetes.io/name"]
+      ? { props, opts: pulumi.mergeOptions(opts, { hooks: { beforeCreate: [hook] } }) }
+      : undefined;
 }
 
 /** Drops the replication slots that nobody reads any more: PostgreSQL would keep its log for them. */
@@ -48,9 +87,8 @@ export const endTakeover = (api: ClusterApi, { slots }: HandMade): pulumi.Resour
     const names = slots.map((slot) => `'${slot.replaceAll("'", "''")}'`).join(", ");
     const unread = `select slot_name from pg_replication_slots where not active and slot_name in (${names})`;
     const drop = `select pg_drop_replication_slot(slot_name) from (${unread}) as unread`;
-    const place = { namespace: "nx-persistent", pod: "nx-postgresql-primary-0", container: "postgresql" };
     await log.info(`dropping the replication slots ${names} of former connectors, unless they are active`);
-    await api.execute(place, {
+    await api.execute(primary, {
       purpose: "drop the replication slots of former connectors",
       argv: [...psql, "--dbname=postgres", `--command=${drop}`],
     });

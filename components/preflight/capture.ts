@@ -10,14 +10,32 @@ import { liveObject } from "./live.ts";
 
 const connectorIn = (files: V1ConfigMap | undefined) => files?.data?.["connector.json"];
 
+type Connector = Partial<Record<string, string>>;
+
 /** The connector's regular expressions, as entries of `debezium.capture`. The layer's own tables are none. */
-function capturedBy(connector: string): string[] {
-  const { "table.include.list": tables = "" } = JSON.parse(connector) as Partial<Record<string, string>>;
+function capturedBy({ "table.include.list": tables = "" }: Connector): string[] {
   const entries = tables.split(",").map((table) => table.replace("\\..*", "").replace("\\.", "."));
   return entries.filter((entry) => !entry.startsWith("debezium."));
 }
 
-/** Compares `debezium.capture` with what is captured now. A list in the stack's configuration replaces the default one. */
+/** Consumers get no error when their topics stop, and maybe none when the events' form changes. */
+function changedEvents(before: Connector, after: Connector): Finding[] {
+  const changed = (...keys: readonly string[]) => keys.some((key) => before[key] !== after[key]);
+  const topics = capturedBy(before)
+    .map((entry) => `${before["topic.prefix"] ?? ""}.${entry}${entry.includes(".") ? "" : ".*"}`)
+    .join(", ");
+  const form = `the events in ${topics} change their form at once, so their consumers must accept both`;
+  return [
+    changed("topic.prefix") &&
+      `debezium.topicPrefix: the topics ${topics} will stop, and their consumers will get no error. The new ones below ` +
+        `${after["topic.prefix"] ?? ""} begin with a snapshot, so deletes in between are in no event`,
+    changed("decimal.handling.mode") && `debezium.numericFormat: ${form}`,
+    changed("value.converter", "key.converter") &&
+      `debezium.jsonSchemas: ${form}${changed("key.converter") ? ". Keys move to other partitions: let consumers read to the end first" : ""}`,
+  ].flatMap((text) => (text ? warning(text) : []));
+}
+
+/** Compares `debezium.capture` and the events' form with what is captured now. A list in the stack's configuration replaces the default one. */
 export async function checkCapture(
   cluster: ClusterApi,
   { debezium }: Settings,
@@ -26,9 +44,10 @@ export async function checkCapture(
   const files = planned.find((each) => kindOf(each) === "ConfigMap" && connectorIn(each.inputs));
   const live: V1ConfigMap | undefined = files && (await liveObject(cluster, files)).object;
   const connector = connectorIn(live);
-  // The connector of a layer that was made by hand is not continued.
+  // A takeover has its own comparison.
   if (connector === undefined || !isOfDataLayer(live?.metadata?.labels)) return [];
-  const before = capturedBy(connector);
+  const running = JSON.parse(connector) as Connector;
+  const before = capturedBy(running);
   const { capture, stopCapturing } = debezium;
   const lost = before.filter((name) => !captures([...capture, ...stopCapturing], name));
   if (lost.length > 0) {
@@ -41,8 +60,10 @@ export async function checkCapture(
     ];
   }
   const added = capture.filter((name) => !captures(before, name));
-  if (added.length === 0) return [];
+  const changes = changedEvents(running, JSON.parse(connectorIn(files?.inputs) ?? "{}") as Connector);
+  if (added.length === 0) return changes;
   return [
+    ...changes,
     warning(
       `debezium.capture: rows that ${added.join(", ")} has already get no events. After the update, ` +
         "`npm run status` has the command that sends them",

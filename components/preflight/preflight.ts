@@ -22,6 +22,7 @@ import { checkNodes } from "./nodes.ts";
 import { operatorVersionChecks } from "./operator-versions.ts";
 import { checkPlatform } from "./platform.ts";
 import { checkPodsOfOthers } from "./pods-of-others.ts";
+import { checkPoolChange } from "./pool-change.ts";
 import { checkDebeziumVersion, checkPostgresqlVersion } from "./postgresql-version.ts";
 import { checkPriorityClass } from "./priority-class.ts";
 import { checkProviderVersion } from "./provider-version.ts";
@@ -60,6 +61,7 @@ const checks: readonly Check[] = [
   checkLimits,
   checkMonitoring,
   checkNodes,
+  checkPoolChange,
   checkTwoNodes,
   checkZones,
   checkPodsOfOthers,

@@ -1,5 +1,4 @@
 import * as z from "zod";
-import type { DebeziumSettings } from "./debezium.ts";
 import { count, labelKey, labelValue } from "./fields.ts";
 import type { KafkaSettings } from "./kafka.ts";
 import { collectionName, type SearchSettings } from "./search.ts";
@@ -67,7 +66,10 @@ const client = z
     redis: rights({ prefixes: list(keyPrefix, "Prefixes of the keys and channels that it may use") }),
     kafka: rights({
       read: list(topicPrefix, "Prefixes of the topics that it may read, in consumer groups that start with `NAME.`"),
-      write: list(topicPrefix, "Prefixes of the topics that it may create and write"),
+      write: list(
+        topicPrefix,
+        "Prefixes of the topics that it may create and write. Below a captured schema's topics, whole names",
+      ),
     }),
     typesense: rights({
       search: list(collectionName, "Collections or aliases that it may search"),
@@ -111,21 +113,19 @@ interface Sections {
   readonly cluster: { readonly clientPorts: string };
   readonly clients: ClientsSettings;
   readonly kafka: KafkaSettings;
-  readonly debezium: DebeziumSettings;
   readonly search: SearchSettings;
 }
 
 /** Refuses rights on what the data layer itself writes, and a login that another setting declares. */
-export function clientsFitStores({ clients, kafka, debezium, search }: Sections, context: z.RefinementCtx): void {
+export function clientsFitStores({ clients, kafka, search }: Sections, context: z.RefinementCtx): void {
   const refuse = (path: PropertyKey[], message: string) =>
     context.addIssue({ code: "custom", path: ["clients", ...path], message, params: { remove: true } });
   const internal = ["__", "nx-debezium-", "strimzi."];
-  const reserved = { read: internal, write: [...internal, `${debezium.topicPrefix}.`] };
   for (const { name, rights } of clientsOf(clients, "kafka")) {
     if (Object.hasOwn(kafka.users, name)) refuse([name, "kafka"], `has the same login as kafka.users.${name}`);
     for (const access of ["read", "write"] as const) {
       rights[access]?.forEach((prefix, index) => {
-        const own = reserved[access].find((each) => each.startsWith(prefix) || prefix.startsWith(each));
+        const own = internal.find((each) => each.startsWith(prefix) || prefix.startsWith(each));
         if (own) refuse([name, "kafka", access, index], `overlaps the data layer's own topics ${own}*`);
       });
     }

@@ -16,6 +16,11 @@ const captured = z
 export const captures = (list: readonly string[], name: string): boolean =>
   list.some((each) => `${name}.`.startsWith(`${each}.`));
 
+/** The schemas of the declared schemas and tables. */
+export const capturedSchemas = ({ capture }: { readonly capture: readonly string[] }): string[] => [
+  ...new Set(capture.map((entry) => entry.split(".")[0] ?? entry)),
+];
+
 export const debezium = z
   .strictObject({
     capture: z
@@ -44,6 +49,12 @@ export const debezium = z
         "Encoding of `numeric` values (`decimal.handling.mode`). `string` is exact, `double` rounds, and `precise` is base64 of the unscaled number, without scale, NaN or Infinity. A change applies immediately, so consumers must accept both encodings first",
       )
       .default("string"),
+    jsonSchemas: z
+      .enum(["none", "value", "key-and-value"])
+      .describe(
+        "Parts of an event that Kafka Connect wraps in `schema` and `payload` (`schemas.enable`). A change applies immediately, so consumers must accept both forms first. A changed key moves to another partition",
+      )
+      .default("none"),
     compression: z
       .enum(["none", "gzip", "snappy", "lz4", "zstd"])
       .describe(

@@ -62,7 +62,7 @@ export const kafkaStrimzi = z
       .default("topology.kubernetes.io/zone"),
     access: kafkaAccess
       .describe(
-        "ACLs of `nx.STACK`, and the default for `kafka.users`. Access to `kafka.topics` and read access to Debezium's topics are always granted",
+        "ACLs of `nx.STACK`, and the default for `kafka.users`. Access to `kafka.topics` and read access to Debezium's topics are always granted, and never the right to write a table's topic",
       )
       .prefault({}),
     controllers: controllers.describe("The three dedicated KRaft controllers").prefault({}),

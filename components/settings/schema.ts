@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { rightsSpareTables } from "./table-topics.ts";
 import { clients, clientsFitStores, rightsCannotBeBypassed } from "./clients.ts";
 import { cluster } from "./cluster.ts";
 import { debezium } from "./debezium.ts";
@@ -50,6 +51,7 @@ export const settingsSchema = z
   .superRefine(kafkaFitsImplementation)
   .superRefine(searchFitsCapture)
   .superRefine(clientsFitStores)
+  .superRefine(rightsSpareTables)
   .superRefine(rightsCannotBeBypassed)
   .superRefine(tlsCannotBeBypassed)
   .superRefine(aliasFitsEncryption)

@@ -102,6 +102,7 @@ export class Typesense extends pulumi.ComponentResource implements SearchStore {
         APP_ENV_TYPESENSE_HOST: host,
         APP_ENV_TYPESENSE_PORT: String(port),
         APP_ENV_TYPESENSE_PROTOCOL: protocol,
+        APP_ENV_TYPESENSE_NODES: `${protocol}:${host}:${port}`,
       },
       secret: { APP_ENV_TYPESENSE_API_KEY: apiKey },
     };

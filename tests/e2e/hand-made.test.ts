@@ -11,6 +11,7 @@ import {
   startWriting,
   written,
 } from "./support/application.ts";
+import { ApplicationPod } from "./support/application-pod.ts";
 import { eventually } from "./support/eventually.ts";
 import { exec, find, get, kubectl, type KubernetesObject, list } from "./support/kubernetes.ts";
 import { commandsOf, splitAt } from "./support/page.ts";
@@ -22,6 +23,7 @@ import { User } from "./support/user.ts";
 const layer = join(import.meta.dirname, "hand-made");
 
 let user: User;
+const tickets = new ApplicationPod("tickets", "changes.mjs");
 
 /** The commands that install stack `staging`, whose name the layer's Kafka user has: those before the preview, and the others. */
 const install = () =>
@@ -74,16 +76,20 @@ const reportsConnect = () =>
     "--timeout=15",
   ]);
 
-/** Keeps what the layer has beyond the specification, in the ways that the refusal names. Gives up only the sidecar. */
+/** Keeps what the layer has beyond the specification, in the ways that the refusal names. Gives up only what no setting keeps. */
 async function settleDifferences(): Promise<void> {
   const { code, stdout } = await user.try("pulumi up --skip-preview");
   expect(code).not.toBe(0);
   expect(stdout.match(/(?<=^ +- )[^:\n]+/gm)).toEqual(
     expect.arrayContaining([
+      "connector setting decimal.handling.mode",
+      "connector setting schemas.enable",
+      "connector setting topic.prefix",
       "container send-wal",
       "ingress from pods in reports on port 5432",
       "parameter archive_command",
       "parameter archive_mode",
+      "parameter idle_transaction_timeout",
       "parameter work_mem",
       "pods of nx-postgresql-primary",
     ]),
@@ -95,7 +101,11 @@ async function settleDifferences(): Promise<void> {
   await sql(primary, "alter system set archive_command = '/bin/true'");
   await reportsConnect();
   const left = [...new Set((await user.try("pulumi preview")).stdout.match(/kubectl annotate [^`]+/g))];
-  expect(left).toEqual([expect.stringMatching(/=container send-wal'$/)]);
+  expect(left.map((command) => command.replace(/.*=|'$/g, "")).sort()).toEqual([
+    "connector setting interval.handling.mode,connector setting skipped.operations",
+    "container send-wal",
+    "parameter timezone",
+  ]);
   await user.type(...left);
 }
 
@@ -107,10 +117,10 @@ beforeAll(async () => {
   await user.type(...install()[0]);
   await kubectl(["wait", "--for=condition=complete", "jobs", "--all", "--all-namespaces", "--timeout=400s"]);
   await kubectl(["wait", "--for=condition=ready", "pods", "--selector=app", "--all-namespaces", "--timeout=400s"]);
-  await startApplication();
+  await Promise.all([startApplication(), tickets.start()]);
 });
 afterAll(async () => {
-  await removeApplication();
+  await Promise.all([removeApplication(), tickets.remove()]);
   await kubectl(["label", "nodes", "--all", "node.kubernetes.io/pool-"]);
   await kubectl(["delete", "--filename", join(layer, "namespaces.yaml")]);
   await kubectl(["delete", "namespace", "reports"]);
@@ -121,6 +131,10 @@ test("a layer that somebody made by hand is taken over under running application
   const writing = startWriting();
   await written(writing, 20, 60);
   const before = await kept();
+  const lines: string[] = [];
+  const changes = (verb: string) => lines.flatMap((line) => (line.startsWith(verb) ? line.slice(verb.length + 1) : []));
+  tickets.stream([], { onLine: (line) => lines.push(line) });
+  await eventually(() => changes("got").includes("d 1"), { timeout: 180 });
 
   const refused = await user.try("pulumi preview");
   expect(refused.code).not.toBe(0);
@@ -150,6 +164,11 @@ test("a layer that somebody made by hand is taken over under running application
   await written(writing, 20, 60);
   await writing.stop();
   expect(await missing(writing.acknowledged)).toEqual(none);
+  const done = changes("did");
+  await eventually(() => expect(done.filter((change) => !changes("got").includes(change))).toEqual([]), {
+    timeout: 180,
+  });
+  expect(changes("got").filter((change) => change.startsWith("r"))).toEqual([]);
   expect(await kept()).toMatchObject(before);
   expect(await usersAndSlots()).toEqual({ users: ["nx.debezium", "nx.staging", "reports"], slots: ["nx_debezium"] });
   await reportsConnect();

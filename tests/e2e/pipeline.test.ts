@@ -56,7 +56,8 @@ beforeAll(async () => {
   const files = {
     "preview/staging": `${home}/preview`,
     staging: `${home}/kubeconfig`,
-    "drift/staging": `${home}/kubeconfig`,
+    // Another path than the update's, as on another runner.
+    "drift/staging": `${home}/drift`,
   };
   const variables = { KUBECONFIG: { values: files }, PULUMI_BACKEND_URL: user.backend.replaceAll("'", "") };
   writeFileSync(join(home, "variables.yml"), JSON.stringify(variables));
@@ -65,7 +66,7 @@ beforeAll(async () => {
     "export GCL_VARIABLES_FILE=../variables.yml GCL_IGNORE_PREDEFINED_VARS=CI_PIPELINE_SOURCE,CI_COMMIT_BRANCH,CI_DEFAULT_BRANCH",
     `mkdir ../bin && echo 'exec ${process.execPath} ${checkout}/node_modules/.bin/gitlab-ci-local "$@"' >../bin/gitlab-ci-local`,
     "chmod +x ../bin/gitlab-ci-local && export PATH=$PATH:$PWD/../bin",
-    "cp ../kubeconfig ../preview",
+    "cp ../kubeconfig ../preview && cp ../kubeconfig ../drift",
     `KUBECONFIG=../preview kubectl config set-credentials preview --token ${token}`,
     "KUBECONFIG=../preview kubectl config set-context --current --user preview",
     `pulumi login ${user.backend}`,

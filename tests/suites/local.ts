@@ -94,6 +94,13 @@ export const localSuites: readonly Suite[] = [
     covers: [...ofClients, ...ofParameters],
   },
   {
+    name: "local-services",
+    stack: "local",
+    startsEmpty: true,
+    files: ["bana-services"],
+    covers: ["docs/bana.md", "docs/clients.md", "components/settings/table-topics.ts"],
+  },
+  {
     name: "local-versions",
     stack: "local",
     startsEmpty: true,

@@ -61,3 +61,31 @@ test.each([
   expect(comment).toMatch(/Resources:\n$/);
   expect(comment.length).toBeLessThan(65_536);
 });
+
+test.each([
+  [
+    {
+      changeSummary: {},
+      steps: [
+        { op: "update", urn: "a::pulumi:providers:kubernetes::cluster" },
+        { op: "refresh", urn: "b" },
+      ],
+    },
+    0,
+    "is as the stack",
+  ],
+  [
+    { changeSummary: {}, steps: [{ op: "update", urn: "a$kubernetes:core/v1:Service::nx-redis" }] },
+    1,
+    "update kubernetes:core/v1:Service nx-redis",
+  ],
+  [{ diagnostics: [{ severity: "error", message: "field conflict" }] }, 1, "field conflict"],
+  [{}, 1, "could not be compared"],
+])("the drift job's verdict on %j is %i", (preview, code, text) => {
+  const script = new URL("../../tools/ci/drift.mjs", import.meta.url).pathname;
+  const { status, stdout } = spawnSync(process.execPath, [script], {
+    input: JSON.stringify(preview),
+    encoding: "utf8",
+  });
+  expect([status, stdout]).toEqual([code, expect.stringContaining(text)]);
+});

@@ -10,7 +10,7 @@ Usage: tools/ci/stack.sh preview|up|drift STACK
   preview  previews the stack with the mandatory policy pack, and writes into reports/:
            preview.txt (Pulumi's output), changes.json (its counts) and code-quality.json (the pack's findings)
   up       previews the stack in the same way, and updates it if that passes
-  drift    fails if the cluster differs from the stack
+  drift    names the objects that differ from the stack, and fails if there are any
 END
 }
 
@@ -48,7 +48,9 @@ preview() {
   }
   rm reports/errors
   replaced=$(count replace)
-  printf '{"create":%d,"update":%d,"delete":%d}\n' $(($(count create) + replaced)) "$(count update)" $(($(count delete) + replaced)) \
+  # The provider changes with the path of the kubeconfig, which is another one on each runner.
+  updated=$(($(count update) - $(grep -c '^ *~ pulumi:providers:kubernetes: (update)' reports/preview.txt || true)))
+  printf '{"create":%d,"update":%d,"delete":%d}\n' $(($(count create) + replaced)) "$updated" $(($(count delete) + replaced)) \
     >reports/changes.json
   exit "$failed"
 }
@@ -58,5 +60,5 @@ case $command in
   preview) preview "$@" ;;
   # Never with --skip-preview: during an update, stack policies run only when the resources exist.
   up) pulumi up --yes "$@" $pack ;;
-  drift) pulumi preview --refresh --run-program --expect-no-changes "$@" ;;
+  drift) pulumi preview --refresh --run-program --json "$@" | node tools/ci/drift.mjs ;;
 esac

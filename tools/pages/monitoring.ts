@@ -11,7 +11,7 @@ const stacks = [
   settingsSchema.parse({
     cluster: { context: "any" },
     objectStore: { bucket: "backups", credentials: { secret: "login" } },
-    postgresql: { implementation: "cloudnative-pg" },
+    postgresql: { implementation: "cloudnative-pg", backup: { drill: "0 4 * * 0" } },
     kafka: { implementation: "strimzi" },
     redis: { replicasPerMaster: 2 },
   }),

@@ -4,6 +4,8 @@
 \getenv slot SLOT
 \getenv app_user APP_USER
 \getenv captured CAPTURED
+\set reserved ''
+\getenv reserved RESERVED_NAMES
 \set cdc_user `cat "$CREDENTIALS/cdc/username"`
 \set cdc_password `cat "$CREDENTIALS/cdc/password"`
 
@@ -86,6 +88,7 @@ select format('alter publication %I set tables in schema debezium, %s', :'public
 \ir partitions.sql
 \ir topic-names.sql
 \ir joined-tables.sql
+\ir returned-schemas.sql
 
 -- Two kinds of slot are replaced: one that fell further behind than max_slot_wal_keep_size, and one without failover,
 -- which Debezium created because its own was lost.

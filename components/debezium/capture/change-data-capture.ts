@@ -2,9 +2,10 @@ import * as pulumi from "@pulumi/pulumi";
 import type { PostgresqlStore } from "../../contract/stores.ts";
 import { readFiles } from "../../kubernetes/config-files.ts";
 import { RoleSecret } from "../../passwords/role-secret.ts";
+import { capturedSchemas } from "../../settings/debezium.ts";
+import { reservedTableNames } from "../../settings/table-topics.ts";
 import type { StoreContext } from "../../store/context.ts";
 import { sqlJob } from "../../store/sql-job.ts";
-import { capturedSchemas } from "../pods.ts";
 import { captureInit } from "./endpoint.ts";
 import { capture, job } from "./pods.ts";
 
@@ -35,6 +36,7 @@ export class ChangeDataCapture extends pulumi.ComponentResource {
       },
       own,
     );
+    const reserved = reservedTableNames(args.settings);
     const files = readFiles(import.meta.dirname, [
       "cdc.sql",
       "declaration.sql",
@@ -48,6 +50,7 @@ export class ChangeDataCapture extends pulumi.ComponentResource {
       "problems.sql",
       "replica-identity.sql",
       "requests.sql",
+      "returned-schemas.sql",
       "signals.sql",
       "stale-slot.sql",
       "topic-names.sql",
@@ -63,6 +66,7 @@ export class ChangeDataCapture extends pulumi.ComponentResource {
         env: {
           CAPTURED_SCHEMAS: capturedSchemas(settings).join(" "),
           CAPTURED: settings.capture.join(" "),
+          ...(reserved.length > 0 && { RESERVED_NAMES: reserved.join(" ") }),
           PUBLICATION: capture.publication,
           SLOT: capture.slot,
           APP_USER: postgresql.app.username,

@@ -7,7 +7,7 @@ create table if not exists debezium.declaration (
   captured text[] not null -- SCHEMA or SCHEMA.TABLE
 );
 
--- Such as a schema that a migration has dropped and made again.
+-- Such as a schema that is dropped, or that somebody has taken out of the publication.
 create or replace function debezium.unpublished_schemas() returns setof text
   language sql stable set search_path = pg_catalog, pg_temp as $$
   select distinct schema

@@ -35,7 +35,7 @@ create or replace view debezium.captured_table as
 -- are found by their hash, because each new table would take minutes if it were compared with thousands.
 create or replace function debezium.problems_of_names(tables oid[] default null)
   returns table (id oid, is_fatal boolean, problem text)
-  language sql stable set search_path = pg_catalog, pg_temp as $$
+  language sql stable set search_path = pg_catalog, pg_temp set debezium.reserved_names = :'reserved' as $$
   with captured as materialized (select t.id, t.name, t.topics from debezium.captured_table t),
   topic as (select captured.id, topic from captured, unnest(topics) topic),
   pair as (
@@ -46,6 +46,11 @@ create or replace function debezium.problems_of_names(tables oid[] default null)
   select a.id, true, format('the tables %s and %s share a topic of change events, ending with %s: rename one of them',
                             a.name, b.name, (select t from unnest(a.topics) t where t = any (b.topics) limit 1))
     from pair join captured a on a.id = pair.id join captured b on b.id = pair.other
+  union all
+  select t.id, true, format('applications may write the topic of table %s: rename it, or take that right from them (docs/events.md,'
+                            ' "Topics of your own")', t.name)
+    from captured t
+   where t.topics && string_to_array(current_setting('debezium.reserved_names'), ' ') and (tables is null or t.id = any (tables))
   union all
   select t.id, false, format('the name of table %s is not ASCII, and Debezium cannot read it: its changes have no key, and their topic'
                              ' ends with %s. Rename the table', t.name, t.topics[1])
@@ -87,6 +92,9 @@ declare
   found_problem text;
 begin
   for found_problem in select problem from debezium.problems_of_names() loop
+    if found_problem ^@ 'applications may write' then
+      raise exception using message = found_problem;
+    end if;
     raise warning using message = found_problem;
   end loop;
 end $$;

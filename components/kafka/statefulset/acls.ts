@@ -14,16 +14,21 @@ export const authorizer = {
 const inKafkasWords = (name: string) => name.replace(/(?<=.)[A-Z]/g, "_$&").toUpperCase();
 
 /** The files that acls.sh reads. */
-export const aclFiles = (logins: readonly string[], clients: readonly ClientOf<"kafka">[]) => ({
+export const aclFiles = (
+  logins: readonly string[],
+  clients: readonly ClientOf<"kafka">[],
+  tables: readonly string[],
+) => ({
   "unrestricted-users": logins
     .filter((login) => !clients.some(({ name }) => name === login))
     .map((login) => `${login}\n`)
     .join(""),
   "client-acls": clients
     .flatMap((client) =>
-      clientAcls(client).flatMap(({ resource: { type, name }, operations }) =>
+      clientAcls(client, tables).flatMap(({ resource: { type, name, patternType }, operations }) =>
         operations.map(
-          (operation) => `${client.name}\tPREFIXED\t${inKafkasWords(type)}\t${name}\t${inKafkasWords(operation)}\n`,
+          (operation) =>
+            `${client.name}\t${patternType === "literal" ? "LITERAL" : "PREFIXED"}\t${inKafkasWords(type)}\t${name}\t${inKafkasWords(operation)}\n`,
         ),
       ),
     )

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { tablePrefixes } from "../../settings/table-topics.ts";
 import { clientsOf } from "../../settings/clients.ts";
 import { minInSyncReplicas } from "../../settings/kafka.ts";
 import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
@@ -83,7 +84,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     const logins = this.#users.map(({ username }) => username);
     const acls = settings.enforceClientRights && {
       ...jobScripts("acls.sh"),
-      ...aclFiles(logins, clients),
+      ...aclFiles(logins, clients, tablePrefixes(args.settings.debezium)),
     };
     // Every volume is marked with it when it is formatted. The keepers have the ID and the users of a layer that was taken over.
     const id = new random.RandomUuid(`${name}-cluster-id`, {}, { ...own, ignoreChanges: ["keepers"] });

@@ -1,5 +1,6 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
+import { tablePrefixes } from "../../settings/table-topics.ts";
 import { clientsOf } from "../../settings/clients.ts";
 import type { KafkaAccess, KafkaSettings } from "../../settings/index.ts";
 import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
@@ -52,6 +53,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
     super("bana:data:StrimziKafka", name, {}, opts);
     const settings = args.settings.kafka;
     const { topicPrefix } = args.settings.debezium;
+    const tables = tablePrefixes(args.settings.debezium);
     const users = ownUsers(args.settings);
     this.#onError = explainFailures(args.api);
     const own = { parent: this };
@@ -73,7 +75,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
     );
     const clients = clientsOf(args.settings.clients, "kafka").map((client) => ({
       user: createUser(clientUser(client)),
-      acls: clientAcls(client),
+      acls: clientAcls(client, tables),
     }));
     this.#users = [
       this.application,
@@ -86,8 +88,14 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
     const kafka = this.#cluster(args);
     this.#service(transport.endpoint);
 
-    const acls = (access: KafkaAccess = settings.strimzi.access) =>
-      applicationAcls({ access, topics: Object.keys(settings.topics), captured: topicPrefix });
+    // A user with rights of its own, such as MirrorMaker's, keeps all that they say.
+    const acls = (own?: KafkaAccess) =>
+      applicationAcls({
+        access: own ?? settings.strimzi.access,
+        topics: Object.keys(settings.topics),
+        captured: topicPrefix,
+        tables: own ? [] : tables,
+      });
     this.usersReady = new KafkaUsers(
       `${name}-users`,
       {

@@ -1,5 +1,6 @@
 import type { ClientOf } from "../../settings/clients.ts";
 import type { KafkaAccess } from "../../settings/index.ts";
+import { includedTables, isAmongTables } from "../../settings/table-topics.ts";
 import { heartbeatTopic } from "../../contract/topics.ts";
 import { operatorSecretPrefix } from "./kafka-cluster.ts";
 
@@ -14,6 +15,8 @@ export interface Acl {
     readonly patternType: "literal" | "prefix";
   };
   readonly operations: readonly string[];
+  /** @default allow */
+  readonly type?: "deny";
 }
 
 /** Allows operations on all names with a prefix; on all names for `*`. */
@@ -27,27 +30,43 @@ const on = (type: Acl["resource"]["type"], name: string, ...operations: readonly
   operations,
 });
 
+/** Below the prefixes of tables' topics, a right is for one whole name: see settings/table-topics.ts. */
+const onTopics = (right: string, tables: readonly string[], ...operations: readonly string[]): Acl =>
+  (isAmongTables(right, tables) ? on : onPrefix)("topic", right, ...operations);
+
 export interface ApplicationAclArgs {
   readonly access: KafkaAccess;
   /** Names of the declared topics. */
   readonly topics: readonly string[];
   /** Prefix of the topics of captured changes. */
   readonly captured: string;
+  /** Prefixes of the tables' topics, which the user may not write. */
+  readonly tables: readonly string[];
 }
 
 /** A backend service's: topics and groups with its prefixes, the declared topics, and reading captured changes. */
-export const applicationAcls = ({ access, topics, captured }: ApplicationAclArgs): readonly Acl[] => [
-  ...access.topics.map((prefix) => onPrefix("topic", prefix, "Create", "Describe", "DescribeConfigs", "Read", "Write")),
-  ...[...topics].sort().map((topic) => on("topic", topic, "Describe", "DescribeConfigs", "Read", "Write")),
+export const applicationAcls = ({ access, topics, captured, tables }: ApplicationAclArgs): readonly Acl[] => [
+  ...access.topics.map((right) => onTopics(right, tables, "Create", "Describe", "DescribeConfigs", "Read", "Write")),
+  ...[...new Set(access.topics.flatMap((right) => includedTables(right, tables)))].map((prefix): Acl => ({
+    ...onPrefix("topic", prefix, "Write"),
+    type: "deny",
+  })),
+  ...topics
+    .filter((topic) => !isAmongTables(topic, tables))
+    .sort()
+    .map((topic) => on("topic", topic, "Describe", "DescribeConfigs", "Read", "Write")),
   onPrefix("topic", `${captured}.`, "Describe", "DescribeConfigs", "Read"),
   ...access.groups.map((prefix) => onPrefix("group", prefix, "Describe", "Read")),
   ...access.groups.map((prefix) => onPrefix("transactionalId", prefix, "Describe", "Write")),
 ];
 
 /** A client's: only its own prefixes, with groups and transactional ids that start with its name. */
-export const clientAcls = ({ name, rights: { read, write } }: ClientOf<"kafka">): readonly Acl[] => [
+export const clientAcls = (
+  { name, rights: { read, write } }: ClientOf<"kafka">,
+  tables: readonly string[],
+): readonly Acl[] => [
   ...(read ?? []).map((prefix) => onPrefix("topic", prefix, "Describe", "DescribeConfigs", "Read")),
-  ...(write ?? []).map((prefix) => onPrefix("topic", prefix, "Create", "Describe", "DescribeConfigs", "Write")),
+  ...(write ?? []).map((right) => onTopics(right, tables, "Create", "Describe", "DescribeConfigs", "Write")),
   ...(read ? [onPrefix("group", `${name}.`, "Describe", "Read")] : []),
   ...(write ? [onPrefix("transactionalId", `${name}.`, "Describe", "Write")] : []),
 ];
@@ -78,7 +97,7 @@ export const kafkaUser = <Text>(username: string, acls: readonly Acl[], checksum
     type: "scram-sha-512",
     password: { valueFrom: { secretKeyRef: { name: passwords, key: username } } },
   },
-  authorization: { type: "simple", acls: acls.map((acl) => ({ ...acl, type: "allow" })) },
+  authorization: { type: "simple", acls: acls.map((acl) => ({ ...acl, type: acl.type ?? "allow" })) },
   // In the operator's own copy of the password, and so in the spec: `observedGeneration` tells when it is in force.
   template: { secret: { metadata: { annotations: { "checksum/password": checksum } } } },
 });

@@ -1,10 +1,13 @@
 /** Looks into the servers of a layer that somebody made by hand, before this program replaces them. */
 import { withLabels, type ClusterApi, type ObjectReference } from "../../cluster/api.ts";
 import { NoAnswer, type Place } from "../../cluster/exec.ts";
+import type { DebeziumSettings } from "../../settings/index.ts";
 import { describePlaces, findPasswords, usedPassword } from "../passwords.ts";
 import { ForeignDataLayer } from "../refusal.ts";
-import { listConnectors, type Connectors } from "./connectors.ts";
-import type { HandMade } from "./facts.ts";
+import { acceptedOf } from "./comparison/difference.ts";
+import { listConnectors, predecessorIn, type Connectors } from "./connectors.ts";
+import { positionLoss, type HandMade } from "./facts.ts";
+import { readFormerCapture } from "./former-capture.ts";
 import { checkPrimary } from "./postgresql.ts";
 import { foreignServers, placeIn, type Server } from "./servers.ts";
 
@@ -15,6 +18,7 @@ export interface Expected {
   readonly kafkaUser: string;
   /** Replication slot of the new connector, which may be the old one's. */
   readonly captureSlot: string;
+  readonly debezium: DebeziumSettings;
   /** Of PostgreSQL. */
   readonly maxConnections: number;
 }
@@ -77,18 +81,17 @@ export async function readHandMade(api: ClusterApi, expected: Expected): Promise
   const primary = servers.get("nx-postgresql-primary");
   const kafka = servers.get("nx-kafka");
   const debezium = servers.get("nx-debezium");
-  const [kafkaCluster, kafkaUsers, slots] = await Promise.all([
+  const [kafkaCluster, kafkaUsers, connectors] = await Promise.all([
     kafka && orProblem("nx-kafka", clusterOf(kafka, look)),
     kafka && orProblem("nx-kafka", usersOf(kafka, look, expected.kafkaUser)),
-    debezium && orProblem("nx-debezium", slotsOf(debezium, api, look)),
+    debezium && orProblem("nx-debezium", connectorsOf(debezium, primary, api, expected)),
     primary && orProblem("nx-postgresql-primary", checkPrimary(api, primary, expected.maxConnections)),
     ...Object.entries(dataFiles).map(([name, files]) => {
       const server = servers.get(name);
       return server && orProblem(name, checkData(server, files, look));
     }),
   ]);
-  const former = slots?.filter((slot) => slot !== expected.captureSlot) ?? [];
-  if (problems.length === 0) return { kafkaCluster, kafkaUsers: kafkaUsers ?? [], slots: former };
+  if (problems.length === 0) return { kafkaCluster, kafkaUsers: kafkaUsers ?? [], slots: [], ...connectors };
   throw new ForeignDataLayer(
     ["The cluster has servers that this program cannot take over; nothing was changed.", ...problems].join("\n  - "),
   );
@@ -151,14 +154,32 @@ async function usersOf(kafka: Server, look: Look, application: string): Promise<
   );
 }
 
-/** The replication slots of all connectors. */
-async function slotsOf(debezium: Server, api: ClusterApi, look: Look): Promise<readonly string[]> {
+/** The replication slots of all connectors, and what the one captures that the layer's succeeds. */
+async function connectorsOf(
+  debezium: Server,
+  primary: Server | undefined,
+  api: ClusterApi,
+  expected: Expected,
+): Promise<Pick<HandMade, "slots" | "capture">> {
   const query = `${withLabels(debezium.spec.selector.matchLabels)}&fieldSelector=status.phase%3DRunning`;
   const [pod] = await api.pods<ObjectReference>(debezium.metadata.namespace, query);
   if (pod === undefined) throw new Error("none of its pods runs, and only they know the replication slots");
-  const answer = await look(placeIn(debezium, pod.metadata.name), "list its connectors", ...listConnectors);
-  const connectors = JSON.parse(answer) as Connectors;
-  return Object.values(connectors)
+  const worker = placeIn(debezium, pod.metadata.name);
+  const connectors = JSON.parse(
+    await api.execute(worker, { purpose: "list its connectors", argv: listConnectors }),
+  ) as Connectors;
+  const slots = Object.values(connectors)
     .filter(({ info }) => info.config["connector.class"]?.includes("PostgresConnector"))
-    .map(({ info }) => info.config["slot.name"] ?? "debezium");
+    .map(({ info }) => info.config["slot.name"] ?? "debezium")
+    .filter((slot) => slot !== expected.captureSlot);
+  const connector = predecessorIn(connectors);
+  if (connector === undefined) return { slots };
+  const capture = await readFormerCapture(api, {
+    ...{ connector, config: connectors[connector]?.info.config ?? {}, worker, primary: primary && placeIn(primary) },
+    ...{ settings: expected.debezium, ownSlot: expected.captureSlot },
+  });
+  return {
+    slots,
+    capture: acceptedOf(debezium).includes(positionLoss) ? { obstacle: "that was accepted", ...capture } : capture,
+  };
 }

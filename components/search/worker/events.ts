@@ -18,7 +18,9 @@ const exactly = (_: string, value: unknown, context?: { readonly source: string 
 
 function parsed(json: string, reviver?: typeof exactly): Event | null {
   try {
-    return JSON.parse(json, reviver) as Event | null;
+    const value = JSON.parse(json, reviver) as (Event & { readonly payload?: Event }) | null;
+    // A topic has both forms after a change of `debezium.jsonSchemas`.
+    return value?.payload ?? value;
   } catch (error) {
     if (error instanceof SyntaxError) return null;
     throw error;

@@ -2,7 +2,7 @@
 import { eventually } from "../support/eventually.ts";
 import { bringBack, kill, workers } from "../support/nodes/nodes.ts";
 import { allReady, workloadPods } from "../support/nodes/placement.ts";
-import { streams, Writers, type Stream } from "../support/nodes/writers.ts";
+import { stores, Writers, type Stream } from "../support/nodes/writers.ts";
 import { commandsOf } from "../support/page.ts";
 import { clusterNodes, isMaster, redisPod } from "../support/redis.ts";
 import { configure, pulumi } from "../support/stack.ts";
@@ -36,11 +36,7 @@ async function stoppedBy(node: string): Promise<Stream[]> {
     typesense: names.filter((name) => /^nx-typesense-\d$/.test(name)),
     redis: masters.filter(({ host }) => names.includes(host)),
   };
-  return [
-    ...Object.entries(there).flatMap(([store, pods]) => (pods.length > 1 ? (store as Stream) : [])),
-    "events",
-    "search",
-  ];
+  return [...Object.entries(there).flatMap(([store, pods]) => (pods.length > 1 ? (store as Stream) : [])), "events"];
 }
 
 test.each(workers.slice(0, 2))("the loss of %s stops what the page says, until it is back", async (node) => {
@@ -48,14 +44,18 @@ test.each(workers.slice(0, 2))("the loss of %s stops what the page says, until i
   await kill(node);
   const since = Date.now();
   failures.push(since);
-  await writers.flow(streams.filter((stream) => !stopped.includes(stream)));
-  await eventually(() => expect(stopped.filter((stream) => writers.silence(stream) < 30)).toEqual([]), {
-    timeout: 120,
-  });
-  console.info(
-    `Without ${node}: ${stopped.join(", ")} stopped; PostgreSQL paused for ${writers.longestPause("postgresql", since)} s`,
-  );
-  await bringBack(node);
+  try {
+    // Search has no events, but a failover starts a comparison, which may bring it some rows.
+    await writers.flow(stores.filter((store) => !stopped.includes(store)));
+    await eventually(() => expect(stopped.filter((stream) => writers.silence(stream) < 30)).toEqual([]), {
+      timeout: 120,
+    });
+    console.info(
+      `Without ${node}: ${stopped.join(", ")} stopped; PostgreSQL paused for ${writers.longestPause("postgresql", since)} s`,
+    );
+  } finally {
+    await bringBack(node);
+  }
   await allReady(2);
   await writers.flow();
 });

@@ -10,6 +10,8 @@ interface Place {
   readonly labels?: Readonly<Record<string, string>>;
   /** The Secret of one of the setting `clients`, in place of the shared variables. */
   readonly secret?: string;
+  /** An image with Bun, which then runs the script. */
+  readonly bun?: string;
 }
 
 /**
@@ -66,12 +68,12 @@ export class ApplicationPod {
   ): Promise<string> {
     const { timeout, variables = {} } = options;
     const environment = Object.entries(variables).map(([name, value]) => `${name}=${value}`);
-    return exec(this.#pod, ["env", ...environment, ...command(args)], { input: this.#script, timeout });
+    return exec(this.#pod, ["env", ...environment, ...command(this.#pod, args)], { input: this.#script, timeout });
   }
 
   /** Starts a command of the script in the background and passes on its output line by line. */
   stream(args: readonly string[], streams: Omit<Streams, "input">): Running {
-    return startIn(this.#pod, command(args), { ...streams, input: this.#script });
+    return startIn(this.#pod, command(this.#pod, args), { ...streams, input: this.#script });
   }
 
   /** Creates an empty file in the pod, which stops a command of the script that watches for it. */
@@ -85,9 +87,16 @@ export class ApplicationPod {
 }
 
 // a script from standard input imports modules relative to the working directory
-const command = (args: readonly string[]): string[] => ["node", "--input-type=module", "-", ...args];
+const command = ({ bun }: Place, args: readonly string[]): string[] => [
+  ...(bun ? ["bun", "run"] : ["node", "--input-type=module"]),
+  "-",
+  ...args,
+];
 
-const manifest = ({ secret, ...metadata }: Named & Place, variables: Readonly<Record<string, string>>): object => ({
+const manifest = (
+  { secret, bun, ...metadata }: Named & Place,
+  variables: Readonly<Record<string, string>>,
+): object => ({
   apiVersion: "v1",
   kind: "Pod",
   metadata,
@@ -105,7 +114,7 @@ const manifest = ({ secret, ...metadata }: Named & Place, variables: Readonly<Re
     containers: [
       {
         name: "application",
-        image: "local.bana/test-clients:1",
+        image: bun ?? "local.bana/test-clients:1",
         command: ["sleep", "infinity"],
         env: Object.entries(variables).map(([name, value]) => ({ name, value })),
         envFrom: [

@@ -14,10 +14,14 @@ export const examplesIn = (markdown: string): Example[] =>
     ([, file = "", text = "", expected]) => ({ file, text, expected }),
   );
 
-/** The examples of docs/clients.md, by section. */
-export const sections: readonly (readonly Example[])[] = readFileSync(
-  join(import.meta.dirname, "../../../docs/clients.md"),
-  "utf8",
-)
+const all = readFileSync(join(import.meta.dirname, "../../../docs/clients.md"), "utf8")
   .split(/^## /m)
   .map(examplesIn);
+const needsBun = ({ file }: Example) => file.startsWith("drizzle/");
+
+/** The examples of docs/clients.md that run on Node, by section. */
+export const sections: readonly (readonly Example[])[] = all.map((section) =>
+  section.filter((each) => !needsBun(each)),
+);
+
+export const drizzleExamples: readonly Example[] = all.flat().filter(needsBun);

@@ -31,6 +31,7 @@ Secret analytics/nx-client-reports (not in production):
       APP_ENV_POSTGRES_USERNAME: reports
       APP_ENV_TYPESENSE_API_KEY: generated-nx-typesense-client-reports-password
       APP_ENV_TYPESENSE_HOST: nx-typesense.nx-search.svc.cluster.local
+      APP_ENV_TYPESENSE_NODES: http:nx-typesense.nx-search.svc.cluster.local:8108
       APP_ENV_TYPESENSE_PORT: "8108"
       APP_ENV_TYPESENSE_PROTOCOL: http
       APP_ENV_WEBSOCKET_REDIS_CLUSTER_NODES: nx-redis-0.nx-redis-headless.nx-broker.svc.cluster.local:6379,nx-redis-1.nx-redis-headless.nx-broker.svc.cluster.local:6379,nx-redis-2.nx-redis-headless.nx-broker.svc.cluster.local:6379,nx-redis-3.nx-redis-headless.nx-broker.svc.cluster.local:6379,nx-redis-4.nx-redis-headless.nx-broker.svc.cluster.local:6379,nx-redis-5.nx-redis-headless.nx-broker.svc.cluster.local:6379,nx-redis-6.nx-redis-headless.nx-broker.svc.cluster.local:6379,nx-redis-7.nx-redis-headless.nx-broker.svc.cluster.local:6379,nx-redis-8.nx-redis-headless.nx-broker.svc.cluster.local:6379

@@ -8,6 +8,9 @@ Secret analytics/nx-client-reports:
   stringData.secret.APP_ENV_KAFKA_BROKERS:
     production-offered: nx-kafka.nx-broker.svc.cluster.local:9092
     other: nx-kafka.nx-broker.svc.cluster.local:9094
+  stringData.secret.APP_ENV_TYPESENSE_NODES:
+    production-offered: http:nx-typesense.nx-search.svc.cluster.local:8108
+    other: https:nx-typesense.nx-search.svc.cluster.local:8108
   stringData.secret.APP_ENV_TYPESENSE_PROTOCOL:
     production-offered: http
     other: https

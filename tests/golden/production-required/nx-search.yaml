@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    production-offered: 50fa3b0566310f71e632ad6fe0d009ab1ff12562712ee07c54403aef754ce605
-    other: 83daafb5f1e141c9d89da161d3dbe1a568231c439786b946c5615ccceb3693ba
+    production-offered: 027bc3b09deb7b40e09bc317632455c16b595e548a9eef492c65a1b9e988fc18
+    other: 8e7c493a3c081cb25fe9deb283ba935c418a26889ef73d4bfcff2b998cbd2f33
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

@@ -8,6 +8,9 @@ ConfigMap nx-backend/shared-config:
   data.APP_ENV_KAFKA_BROKERS:
     production-offered: nx-kafka.nx-broker.svc.cluster.local:9092
     other: nx-kafka.nx-broker.svc.cluster.local:9094
+  data.APP_ENV_TYPESENSE_NODES:
+    production-offered: http:nx-typesense.nx-search.svc.cluster.local:8108
+    other: https:nx-typesense.nx-search.svc.cluster.local:8108
   data.APP_ENV_TYPESENSE_PROTOCOL:
     production-offered: http
     other: https

@@ -8,6 +8,9 @@ Secret analytics/nx-client-reports:
   stringData.secret.APP_ENV_KAFKA_BROKERS:
     staging-offered: nx-kafka-0.nx-kafka-headless.nx-broker.svc.cluster.local:9092,nx-kafka-1.nx-kafka-headless.nx-broker.svc.cluster.local:9092,nx-kafka-2.nx-kafka-headless.nx-broker.svc.cluster.local:9092
     other: nx-kafka-0.nx-kafka-headless.nx-broker.svc.cluster.local:9094,nx-kafka-1.nx-kafka-headless.nx-broker.svc.cluster.local:9094,nx-kafka-2.nx-kafka-headless.nx-broker.svc.cluster.local:9094
+  stringData.secret.APP_ENV_TYPESENSE_NODES:
+    staging-offered: http:nx-typesense.nx-search.svc.cluster.local:8108
+    other: https:nx-typesense.nx-search.svc.cluster.local:8108
   stringData.secret.APP_ENV_TYPESENSE_PROTOCOL:
     staging-offered: http
     other: https

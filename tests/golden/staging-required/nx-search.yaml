@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    staging-offered: 63fe611b17b3d47f04468b9944f13e57fd9f9e110cb60d5bcfeed4828972ab0e
-    other: 8794353a8844702e903f81f3f376ef27ddf2d19b50b1a5ede8910a569891b711
+    staging-offered: cc16f046b91d1c314e67094c0200033bd0813a7743e8dc68e16ff08a65bdf83a
+    other: d232e3f9625ef46b8ae777dced4c6d3486ceb101aee7889b85beb4023a055d6d
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

@@ -1,7 +1,7 @@
 ConfigMap nx-persistent/nx-postgresql-cdc-init:
   apiVersion: v1
   data:
-    cdc.sql: components/debezium/capture/cdc.sql 6882fa2409a5
+    cdc.sql: components/debezium/capture/cdc.sql 1c3f0ba4c6fd
     declaration.sql: components/debezium/capture/declaration.sql 2df18668b0b0
     follow.sql: components/debezium/capture/follow.sql 99d05d1603d9
     freshness.sql: components/debezium/capture/freshness.sql 88c5534ebddf
@@ -13,10 +13,11 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     problems.sql: components/debezium/capture/problems.sql b96f4616dc07
     replica-identity.sql: components/debezium/capture/replica-identity.sql 0a05987a74fc
     requests.sql: components/debezium/capture/requests.sql 41b635b26a89
+    returned-schemas.sql: components/debezium/capture/returned-schemas.sql 6246385c92f4
     signals.sql: components/debezium/capture/signals.sql c17ed9500ec8
     sql-job.sh: components/store/sql-job.sh e57df7f29995
     stale-slot.sql: components/debezium/capture/stale-slot.sql 188d0c8e31c5
-    topic-names.sql: components/debezium/capture/topic-names.sql e5b2b9f1acf0
+    topic-names.sql: components/debezium/capture/topic-names.sql a89c37134355
     unlogged.sql: components/store/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
@@ -357,7 +358,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 188e1b5e4689770e1e2d1bcd82beabfee7b0befb18bf2048820b8fd2adcdfbed
+          checksum/files: 8f9893203bed1172e340e48996d06fd8d5ef9d32f77b61fb51566892e2d5aafd
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -16,6 +16,7 @@ ConfigMap nx-backend/shared-config:
     APP_ENV_POSTGRES_SESSION_HOST: nx-pgbouncer.nx-persistent.svc.cluster.local
     APP_ENV_POSTGRES_USERNAME: nx_seller_operator
     APP_ENV_TYPESENSE_HOST: nx-typesense.nx-search.svc.cluster.local
+    APP_ENV_TYPESENSE_NODES: http:nx-typesense.nx-search.svc.cluster.local:8108
     APP_ENV_TYPESENSE_PORT: "8108"
     APP_ENV_TYPESENSE_PROTOCOL: http
     APP_ENV_WEBSOCKET_REDIS_CLUSTER_NODES: nx-redis-0.nx-redis-headless.nx-broker.svc.cluster.local:6379,nx-redis-1.nx-redis-headless.nx-broker.svc.cluster.local:6379,nx-redis-2.nx-redis-headless.nx-broker.svc.cluster.local:6379

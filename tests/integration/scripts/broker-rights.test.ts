@@ -20,6 +20,7 @@ const filesFor = (rights: object) => ({
   ...aclFiles(
     ["nx.local", "reports"],
     clientsOf(settingsWith({ clients: { reports: { kafka: rights } } }).clients, "kafka"),
+    ["sale."],
   ),
   "other-users": "former\nreports\nwith space\n",
 });

@@ -128,6 +128,31 @@ test("a table with a deferrable key can be updated", () => {
   expect(primary.sql("table sale.seats")).toBe("2");
 });
 
+test("no table may have a topic that applications write", () => {
+  const reserve = (names: string) => database.prepareCapture(undefined, undefined, `RESERVED_NAMES=${names}`);
+  expect(() => reserve("sale.success sale.seats")).toThrow("applications may write the topic of table sale.seats");
+  reserve("sale.success");
+  expect(primary.sql("create table sale.success ()")).toContain(
+    "applications may write the topic of table sale.success",
+  );
+  expect(primary.sql("alter table sale.seats rename to success")).toContain("applications may write");
+  asApplication('create table sale."Success" (); create table sale.successes ()');
+});
+
+test("a schema that is dropped and made again is published, and one that takes its name can hide deletes", () => {
+  const isCaptured =
+    "select has_table_privilege('cdc_user', id, 'select') and has_schema_privilege('cdc_user', 'sale', 'usage') from debezium.declared_table where name = 'sale.again'";
+  asApplication(
+    "set client_min_messages = warning; drop schema sale cascade; create schema sale; create table sale.again (id int)",
+  );
+  expect([primary.sql(isCaptured), problems()]).toEqual(["t", ""]);
+  asApplication(`set client_min_messages = warning; create schema next create table again (id int); insert into next.again values (1);
+                 drop schema sale cascade; alter schema next rename to sale; update sale.again set id = 2`);
+  expect(primary.sql(isCaptured)).toBe("t");
+  expect(problems()).toContain("Deletes in the tables (sale.again) may be in no event");
+  asApplication("create table sale.orders (id int primary key)");
+});
+
 test.each([
   ["nothing", "", /^$/],
   [

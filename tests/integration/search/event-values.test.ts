@@ -1,9 +1,13 @@
-/** Real Debezium between PostgreSQL and Kafka, whose servers have unusual parameters. */
+/** Real Debezium between PostgreSQL and Kafka, whose servers have unusual parameters; and in the place of a hand-made connector. */
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
+import { execFileSync } from "node:child_process";
 import path from "node:path";
+import type { ClusterApi } from "../../../components/cluster/api.ts";
 import { connectorConfig, workerProperties } from "../../../components/debezium/pods.ts";
 import { loginModule, mechanism } from "../../../components/kafka/user.ts";
 import { readFiles } from "../../../components/kubernetes/config-files.ts";
+import { readFormerCapture } from "../../../components/ownership/hand-made/former-capture.ts";
+import { beginHandover, endHandover } from "../../../components/ownership/hand-made/handover.ts";
 import { debezium } from "../../../tools/local/images/debezium.ts";
 import { kafka } from "../../../tools/local/images/kafka.ts";
 import { types } from "../../e2e/support/event-types.ts";
@@ -109,3 +113,78 @@ test("events keep the producer's codec, whatever the brokers' is", async () => {
   const { output } = await brokers.pod.run(["/opt/kafka/bin/kafka-dump-log.sh", "--files", segment]);
   expect(new Set(output.match(/(?<=compresscodec: )\w+/g))).toEqual(new Set(["gzip"]));
 });
+
+test("in place of an idle hand-made connector, the layer's goes on without a gap or a snapshot, and writes the same form", async () => {
+  const execute: ClusterApi["execute"] = (_, { argv: [program = "", ...args] }) => {
+    const local = args.map((each) => mounted(each).replace("http://localhost:8083", address));
+    if (program === "curl") return Promise.resolve(execFileSync(program, local, { encoding: "utf8" }));
+    const { code, output } = primary.run(program, ...args);
+    return code === 0 ? Promise.resolve(output) : Promise.reject(new Error(output));
+  };
+  const [api, place] = [{ execute } as ClusterApi, { namespace: "", pod: "", container: "" }];
+  const declared = { ...settings.debezium, topicPrefix: "nx.seller", jsonSchemas: "key-and-value" } as const;
+  const config = connectorConfig(declared, { ...database.config.postgresql, primary: database.config.postgresql });
+  const former = {
+    ...Object.fromEntries(
+      Object.entries(config).filter(([key]) => /^(connector|plugin|topic|key|value)\.|^database\.[^i]/.test(key)),
+    ),
+    ...{ "publication.autocreate.mode": "disabled", "table.include.list": "sale.ticket" },
+  };
+  primary.sql(`select pg_drop_replication_slot('nx_debezium'); drop schema debezium cascade; drop publication nx_cdc;
+    create table sale."Ticket" (id int primary key); insert into sale."Ticket" values (1), (2); create publication dbz_publication for all tables`);
+  primary.sql('grant select on sale."Ticket" to cdc_user');
+  await ask("PUT", "/connectors/former/config", former);
+  const consumer = brokers.tool("console-consumer --topic nx.seller.sale.Ticket --from-beginning");
+  const events = () =>
+    (consumer.output().match(/^\{"schema".*\}$/gm) ?? []).map((line) => {
+      const { op, before, after } = (
+        JSON.parse(line) as { payload: Record<string, { id: number } | null> & { op: string } }
+      ).payload;
+      return `${op} ${String((after ?? before)?.id)}`;
+    });
+  await eventually(() => expect(events()).toHaveLength(2), patience);
+  primary.sql('insert into sale."Ticket" values (3)');
+  const args = {
+    connector: "former",
+    config: former,
+    worker: place,
+    primary: place,
+    settings: declared,
+    ownSlot: "nx_debezium",
+  };
+  const capture = await eventually(async () => {
+    const read = await readFormerCapture(api, args);
+    expect(read).not.toHaveProperty("obstacle");
+    return read;
+  });
+
+  await ask("PUT", "/connectors/former/stop");
+  await primary.until(() => primary.sql("select active from pg_replication_slots") === "f");
+  primary.sql('insert into sale."Ticket" values (4)');
+  await expect(beginHandover(api, capture, "ACCEPT", { timeoutMs: 0, pollMs: 0 })).rejects.toThrow(
+    /far behind.*ACCEPT/,
+  );
+  expect(primary.sql("select slot_name from pg_replication_slots")).toBe("debezium");
+  await ask("PUT", "/connectors/former/resume");
+  await beginHandover(api, capture, "");
+  await ask("DELETE", "/connectors/former");
+  await primary.until(() => primary.sql("select bool_or(active) from pg_replication_slots") === "f");
+  primary.sql('delete from sale."Ticket" where id = 1');
+  database.prepareCapture("sale");
+  await endHandover(api, capture, { name: "own", config, worker: place, primary: place });
+  await ask("PUT", "/connectors/own/resume");
+  primary.sql('insert into sale."Ticket" values (5)');
+
+  await eventually(() => expect(events()).toContain("c 5"), patience);
+  expect([...new Set(events())]).toEqual(["r 1", "r 2", "c 3", "c 4", "d 1", "c 5"]);
+  // The other table of the schema is sent in full.
+  await eventually(() => expect(primary.sql("select * from debezium.problems()")).toBe(""), patience);
+  expect(events().filter((event) => event.startsWith("r"))).toHaveLength(2);
+  console.info(
+    consumer
+      .output()
+      .match(/^\{"schema".*\}$/gm)
+      ?.map((line) => [line.length, JSON.stringify((JSON.parse(line) as { payload: object }).payload).length]),
+  );
+  await consumer.stop();
+}, 900_000);

@@ -60,10 +60,12 @@ export class SearchDatabase {
   }
 
   /** Runs the init Job of change data capture, of this checkout or of a released commit. */
-  prepareCapture(schemas = "public sale", commit?: string): void {
+  prepareCapture(schemas = "public sale", commit?: string, ...variables: readonly string[]): void {
     const captured = [`CAPTURED_SCHEMAS=${schemas}`, `CAPTURED=${schemas}`, "PUBLICATION=nx_cdc", "SLOT=nx_debezium"];
     const folder = copyOf("debezium/capture", commit);
-    succeeded(this.pair.primary.job(path.join(folder, "cdc.sql"), ...captured, `APP_USER=${application}`));
+    succeeded(
+      this.pair.primary.job(path.join(folder, "cdc.sql"), ...captured, `APP_USER=${application}`, ...variables),
+    );
   }
 
   /** Runs the init Job of search. */

@@ -1,16 +1,10 @@
 import { describe, expect, test } from "@jest/globals";
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import {
-  capturedSchemas,
-  connectorConfig,
-  registrationPod,
-  workerPod,
-  workerProperties,
-} from "../../../components/debezium/pods.ts";
+import { connectorConfig, registrationPod, workerPod, workerProperties } from "../../../components/debezium/pods.ts";
 import { restrictedJobPod, restrictedPod } from "../../../components/kubernetes/pod.ts";
 import { captureMemory, largestEvent, smallestHeap } from "../../../components/settings/capture-memory.ts";
-import { debezium } from "../../../components/settings/debezium.ts";
+import { capturedSchemas, debezium } from "../../../components/settings/debezium.ts";
 import { parseQuantity } from "../../../components/settings/quantity.ts";
 import { shortcomings } from "../golden/invariants.ts";
 

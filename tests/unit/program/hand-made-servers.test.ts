@@ -30,6 +30,19 @@ const connectors = (own: object, others: object = {}) =>
   answer("connectors?expand=info", () =>
     JSON.stringify({ own: { info: { config: { ...connector, ...own } } }, ...others }),
   );
+const table = { id: 1, schema: "crm", table: "Lead", isPartition: false, isFiltered: false };
+const captured =
+  (facts: object): Change =>
+  (layer) =>
+    (layer.capture = {
+      connector: "own",
+      slot: "",
+      prefix: "",
+      worker: { namespace: "", pod: "", container: "" },
+      kept: [],
+      lost: [],
+      ...facts,
+    });
 const accept = (title: string, names: string) =>
   set(title, "metadata/annotations", { "bana.data/takeover-drops": names });
 const sidecar = append(primary, `${pod}/containers`, { name: "send-wal" });
@@ -61,6 +74,15 @@ test.each<[string, Change]>([
   ["parameter value.converter", variable(debezium, "VALUE_CONVERTER", "AvroConverter")],
   ["connector sink", connectors({}, { sink: { info: { config: {} } } })],
   ["connector setting column.exclude.list", connectors({ "column.exclude.list": "public.users.card" })],
+  ["connector setting tombstones.on.delete", connectors({ "tombstones.on.delete": "false" })],
+  ["connector setting skipped.operations", connectors({ "skipped.operations": undefined })],
+  ["connector setting interval.handling.mode", connectors({ "interval.handling.mode": undefined })],
+  ["connector setting time.precision.mode", connectors({ "time.precision.mode": "connect" })],
+  ["connector setting topic.naming.strategy", connectors({ "topic.naming.strategy": "DefaultTopicNamingStrategy" })],
+  ["capture of crm.*", captured({ lost: [table] })],
+  ["topics of partitions", captured({ lost: [{ ...table, isPartition: true }] })],
+  ["filters of the publication", captured({ kept: [{ ...table, isFiltered: true }] })],
+  ["connector position", captured({ obstacle: "it is stopped" })],
   ["capture of crm.*", connectors({ "schema.include.list": "sale, crm" })],
   [
     "variable WALG_S3_PREFIX",
@@ -149,6 +171,17 @@ test.each<[string, Change]>([
   ["redis.maxmemory 1024mb", append(redis, `${server}/command`, "--maxmemory", "1gb")],
   ["kafka.retentionHours 720", line("server.properties", "log.retention.hours=720")],
   ["kafka.heap 4096Mi", variable(kafka, "KAFKA_HEAP_OPTS", "-Xms4G -Xmx4G")],
+  [
+    "pgbouncer.idleTransactionTimeout 0",
+    edit("ConfigMap nx-persistent/nx-pgbouncer", "data/pgbouncer.ini", (usual: string) =>
+      usual.replace(/idle_trans.*/, ""),
+    ),
+  ],
+  ["debezium.topicPrefix nx.seller", connectors({ "topic.prefix": "nx.seller" })],
+  ["debezium.numericFormat precise", connectors({ "decimal.handling.mode": undefined })],
+  ["debezium.jsonSchemas value", connectors({ "value.converter.schemas.enable": undefined })],
+  // Without a converter of its own, the connector's options for it are ignored.
+  ["debezium.jsonSchemas key-and-value", connectors({ "key.converter": undefined, "value.converter": undefined })],
   ["kafka.brokers 5", set(kafka, "spec/replicas", 5)],
 ])("names the setting %s", async (setting, change) => {
   expect(await refusal(change)).toContain(`\`pulumi config set --path bana-data-layer:${setting}\``);

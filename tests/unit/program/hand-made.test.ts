@@ -5,7 +5,7 @@ import { warningOfFormerTools } from "../../../components/ownership/hand-made/fo
 import { refusalOfSelectors } from "../../../components/ownership/hand-made/labels.ts";
 import { readHandMade } from "../../../components/ownership/hand-made/read.ts";
 import { clusterWith, type TestObject } from "./cluster.ts";
-import { named } from "./preflight.ts";
+import { named, settingsWith } from "./preflight.ts";
 
 const primary = (matchLabels: object = { app: "primary" }) =>
   named("apps/v1", "StatefulSet", "nx-persistent/nx-postgresql-primary", {
@@ -28,10 +28,13 @@ async function refusal(psql: string | Error, ...others: readonly TestObject[]): 
     argv.includes("psql") && psql instanceof Error ? Promise.reject(psql) : Promise.resolve(String(psql));
   const api = Object.assign(clusterWith([primary(), login, ...others]), { execute });
   const inStatefulSets = { "nx-postgresql-primary": true, "nx-kafka": true };
-  return readHandMade(api, { inStatefulSets, kafkaUser: "any", captureSlot: "any", maxConnections: 100 }).then(
-    () => "",
-    String,
-  );
+  return readHandMade(api, {
+    inStatefulSets,
+    kafkaUser: "any",
+    captureSlot: "any",
+    debezium: settingsWith({}).debezium,
+    maxConnections: 100,
+  }).then(() => "", String);
 }
 
 test.each([

@@ -51,6 +51,28 @@ test.each([
   );
 });
 
+test.each([
+  ["old", "new", /^refused: .*no node of the new pool can mount the volumes data-nx-redis-0,/],
+  ["new", "old", undefined],
+  ["old", "old", undefined],
+])("with volumes on the old pool's disks, a change from the %s pool to the %s one", async (from, to, refusal) => {
+  const onOld = {
+    required: { nodeSelectorTerms: [{ matchExpressions: [{ key: "pool", operator: "In", values: ["old"] }] }] },
+  };
+  const has = [
+    ...["old", "new"].map((pool) => node(pool, { pool })),
+    named("apps/v1", "StatefulSet", "nx-broker/nx-redis", {
+      spec: { template: { spec: { nodeSelector: { pool: from } } } },
+    }),
+    named("v1", "PersistentVolume", "any", {
+      spec: { claimRef: { namespace: "nx-broker", name: "data-nx-redis-0" }, nodeAffinity: onOld },
+      status: { phase: "Bound" },
+    }),
+  ];
+  const found = await findings({ has, settings: { nodePools: { stateful: { nodeSelector: { pool: to } } } } });
+  expect(found.filter((text) => text.includes("can mount"))).toEqual(refusal ? matching(refusal) : []);
+});
+
 describe("pods of others in one of the six namespaces", () => {
   const restricted = {
     runAsNonRoot: true,

@@ -5,19 +5,32 @@ import { debezium as schema } from "../../../components/settings/debezium.ts";
 import { findings, matching, named } from "./preflight.ts";
 
 describe("debezium.capture", () => {
-  const files = (capture: readonly string[]) => {
+  const files = (capture: readonly string[], others: object = {}) => {
     const postgresql = { primary: { host: "any", port: 1 }, database: "any", logName: "any" };
-    const data = { "connector.json": JSON.stringify(connectorConfig(schema.parse({ capture }), postgresql)) };
+    const data = {
+      "connector.json": JSON.stringify(connectorConfig(schema.parse({ ...others, capture }), postgresql)),
+    };
     const object = named("v1", "ConfigMap", "nx-search/nx-debezium", { data });
     return { ...object, metadata: { ...object.metadata, labels: commonLabels } };
   };
   const changed = (before: string, debezium: object) =>
-    findings({ has: [files(before.split(" "))], plans: [files(["any"])], settings: { debezium } });
+    findings({ has: [files(before.split(" "))], plans: [files(["any"], debezium)], settings: { debezium } });
 
   test("may not lose a schema or a table by the way", async () => {
     expect(await changed("sale public.users", { capture: ["crm", "sale.orders", "public"] })).toEqual(
       matching(/^refused: debezium.capture: it no longer has sale,.*capture\[3\]=sale'`.*stopCapturing\[0\]=sale'`$/),
     );
+  });
+
+  test.each([
+    [
+      { topicPrefix: "nx.seller" },
+      /topicPrefix: the topics nx_seller_core.sale.\*, nx_seller_core.crm.notes will stop/,
+    ],
+    [{ jsonSchemas: "key-and-value" }, /jsonSchemas: .* change their form .* Keys move/],
+    [{ numericFormat: "double" }, /numericFormat: .* change their form/],
+  ])("warns consumers of %j", async (change, text) => {
+    expect(await changed("sale crm.notes", { capture: ["sale", "crm.notes"], ...change })).toEqual(matching(text));
   });
 
   test("loses what stopCapturing names", async () => {

@@ -200,7 +200,7 @@ describe("users", () => {
   const access = { topics: ["orders."], groups: ["orders."] };
 
   test("the applications' may use their prefixes and the declared topics, and only read captured changes", () => {
-    const acls = applicationAcls({ access, topics: ["invoices"], captured: "nx_seller_core" });
+    const acls = applicationAcls({ access, topics: ["invoices"], captured: "nx_seller_core", tables: [] });
     const on = (name: string) => acls.filter(({ resource }) => resource.name === name);
     expect(on("orders.").map(({ resource }) => [resource.type, resource.patternType])).toEqual([
       ["topic", "prefix"],
@@ -212,8 +212,25 @@ describe("users", () => {
     expect(acls.flatMap(({ operations }) => operations)).not.toContain("Delete");
   });
 
+  test.each([
+    [["nx."], "nx.seller.cdc.dlq", true],
+    [["nx."], "nx.seller.sale.Declared", false],
+    [["*"], "nx.seller.sale.Later", false],
+    [[], "nx.seller.sale.Declared", false],
+    [["nx.seller.sale.done"], "nx.seller.sale.done", true],
+    [["nx.seller.sale.done"], "nx.seller.sale.done_orders", false],
+  ])("with the rights %j, the applications' may write %s: %s", (topics, topic, expected) => {
+    const declared = { topics: ["nx.seller.sale.Declared"], captured: "nx.seller", tables: ["nx.seller.sale."] };
+    const rules = applicationAcls({ ...declared, access: { topics, groups: [] } }).filter(
+      ({ resource: { name, patternType }, operations }) =>
+        operations.includes("Write") &&
+        (patternType === "prefix" ? topic.startsWith(name) : [topic, "*"].includes(name)),
+    );
+    expect(rules.length > 0 && rules.every(({ type }) => type !== "deny")).toBe(expected);
+  });
+
   test("* stands for all names", () => {
-    const acls = applicationAcls({ access: { topics: ["*"], groups: [] }, topics: [], captured: "nx" });
+    const acls = applicationAcls({ access: { topics: ["*"], groups: [] }, topics: [], captured: "nx", tables: [] });
     expect(acls[0]).toMatchObject({ resource: { name: "*", patternType: "literal" } });
   });
 

@@ -72,6 +72,11 @@ describe("an event", () => {
     expect(read(event("c", '"before":null,"after":{"product":null}'))?.values).toEqual([]);
   });
 
+  test("with its schema says the same", () => {
+    const bare = event("c", '"after":{"product":9007199254740993}');
+    expect(read(`{"schema":{"type":"struct"},"payload":${bare}}`)).toEqual(read(bare));
+  });
+
   test("of a snapshot waits for no transaction, and a truncate has no key", () => {
     expect(read(event("r", '"after":{"product":"a"}'))).toMatchObject({
       transaction: undefined,

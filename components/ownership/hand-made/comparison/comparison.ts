@@ -1,8 +1,10 @@
 /** Refuses the takeover of a hand-made layer for everything that it would drop and does not know to be harmless. */
 import type { ClusterApi, ObjectReference } from "../../../cluster/api.ts";
 import { isOfDataLayer } from "../../../contract/names.ts";
+import type { FormerCapture } from "../facts.ts";
 import { Connections } from "./connections.ts";
 import { refusalOf, type Difference } from "./difference.ts";
+import { differencesOfCapture } from "./events.ts";
 import { inventoryOfPlan, readLive, type Layers, type Values, type Workload } from "./inventory.ts";
 import { podsOf } from "./pods.ts";
 import { loosenedBudgets, lostSelections } from "./selections.ts";
@@ -35,6 +37,7 @@ function overwrittenValues({ live, planned }: Layers): Difference[] {
 export async function refusalOfDifferences(
   api: ClusterApi,
   inputs: readonly ObjectReference[],
+  capture?: FormerCapture,
 ): Promise<string | undefined> {
   const { live, forbidden } = await readLive(api);
   const planned = inventoryOfPlan(inputs);
@@ -62,10 +65,12 @@ export async function refusalOfDifferences(
       { workload: successor, objects: planned, specified },
     );
   });
+  const debezium = replaced.find(({ workload }) => workload.metadata.name === "nx-debezium")?.workload;
   const pods = podsOf(layers);
   const connections = new Connections(layers, pods);
   return refusalOf([
     ...(await Promise.all(ofServers)).flat(),
+    ...(capture && debezium ? differencesOfCapture(debezium, capture) : []),
     ...differencesOfServices(layers, pods),
     ...lostSelections(layers, pods),
     ...loosenedBudgets(layers, pods),

@@ -1,6 +1,7 @@
 /** The configuration of a server, wherever it is: in arguments, variables, files, or only in the running server. */
 import { posix } from "node:path";
-import { listConnectors, type Connectors } from "../connectors.ts";
+import { listConnectors, predecessorIn, type ConnectorConfig, type Connectors } from "../connectors.ts";
+import { effective } from "./events.ts";
 import { entriesOf, linesOf, prefixed, withShortHosts, type Entry } from "./syntax.ts";
 import { mountOf, serverOf, startOf, variablesOf, type Subject } from "./traits.ts";
 
@@ -108,20 +109,21 @@ async function ofRedis({ subject, parameters, ask }: Reading): Promise<Entry[]> 
 
 /** The new connector succeeds one that captures the layer's database. The new worker knows no others. */
 async function ofDebezium({ successor, parameters, ask }: Reading): Promise<Entry[]> {
-  const connectors = Object.entries(JSON.parse((await ask("connectors", ...listConnectors)) || "{}") as Connectors);
-  const next = JSON.parse(plannedFiles(successor)["connector.json"] ?? "{}") as Readonly<Record<string, string>>;
-  const candidates = connectors.filter(
-    ([, { info }]) =>
-      ["connector.class", "database.dbname"].every((key) => info.config[key] === next[key]) &&
-      info.config["database.hostname"]?.startsWith("nx-postgresql-primary"),
-  );
-  const succeeded = candidates.length === 1 ? candidates[0] : undefined;
-  const { "schema.include.list": schemas, "table.include.list": tables, ...config } = succeeded?.[1].info.config ?? {};
+  const connectors = JSON.parse((await ask("connectors", ...listConnectors)) || "{}") as Connectors;
+  const files = plannedFiles(successor);
+  const ownWorker = Object.fromEntries(entriesOf(files["connect-distributed.properties"] ?? ""));
+  const next = effective(JSON.parse(files["connector.json"] ?? "{}") as ConnectorConfig, ownWorker);
+  const succeeded = predecessorIn(connectors);
+  const former =
+    succeeded === undefined ? {} : effective(connectors[succeeded]?.info.config ?? {}, Object.fromEntries(parameters));
+  const { "schema.include.list": schemas, "table.include.list": tables, ...config } = former;
   const captured = new RegExp(`^(${next["table.include.list"]?.replaceAll(",", "|")})$`);
   const included = tables?.split(",") ?? schemas?.split(",").map((schema) => `${schema.trim()}.*`) ?? [];
   return [
     ...prefixed("parameter", parameters),
-    ...connectors.filter((each) => each !== succeeded).map(([name]): Entry => [`connector ${name}`, ""]),
+    ...Object.keys(connectors)
+      .filter((name) => name !== succeeded)
+      .map((name): Entry => [`connector ${name}`, ""]),
     ...prefixed(
       "connector setting",
       Object.entries(config).filter(([key, value]) => next[key] !== value && !key.startsWith("transforms.")),

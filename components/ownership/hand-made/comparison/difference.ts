@@ -27,19 +27,25 @@ export const argumentsFor = ({ kind, metadata: { namespace, name } }: ObjectRefe
   ...(namespace === undefined ? [] : ["--namespace", namespace]),
 ];
 
-const acceptedOf = ({ metadata }: LiveObject): string[] =>
+export const acceptedOf = ({ metadata }: LiveObject): string[] =>
   metadata.annotations?.[acceptance]?.split(",").map((name) => name.trim()) ?? [];
+
+/** The command by which the user accepts differences, in addition to those accepted so far. */
+export const acceptCommand = (object: LiveObject, names: readonly string[]): string =>
+  kubectl(
+    "annotate",
+    ...argumentsFor(object),
+    "--overwrite",
+    `${acceptance}=${[...acceptedOf(object), ...names].join(",")}`,
+  );
 
 function linesOf(object: LiveObject, differences: readonly Difference[]): string[] {
   const unique = [...new Map(differences.map((each) => [each.name, each])).values()];
   const names = unique.filter(({ losesData }) => !losesData).map(({ name }) => name);
-  const annotation = `${acceptance}=${[...acceptedOf(object), ...names].join(",")}`;
   return [
     `  ${titleOf(object)}`,
     ...unique.map(({ name, advice }) => `    - ${name}${advice === undefined ? "" : `: ${advice}`}`),
-    ...(names.length === 0
-      ? []
-      : [`    To accept: ${kubectl("annotate", ...argumentsFor(object), "--overwrite", annotation)}`]),
+    ...(names.length === 0 ? [] : [`    To accept: ${acceptCommand(object, names)}`]),
   ];
 }
 

@@ -84,7 +84,7 @@ const java = [
   "JVM option -(Xms|XX:.*|server|D(java.awt.headless|java.security.auth.login.config|sun.net.inetaddr.ttl))",
 ];
 
-const postgresql = (role: string, sizes: Parameters<typeof resources>[1], ...harmless: string[]): Specified => ({
+const postgresql = (role: string, sizes: Parameters<typeof resources>[1]): Specified => ({
   store: "postgresql",
   image: "postgres:17-alpine",
   program: /^postgres$/,
@@ -110,20 +110,19 @@ const postgresql = (role: string, sizes: Parameters<typeof resources>[1], ...har
     "variable (PG(DATA|HOST|PORT|DATABASE)|POSTGRES_(INITDB_ARGS|HOST_AUTH_METHOD)|(.*_)?(DB|DB_?NAME|DATABASE)|PRIMARY_(HOST|PORT))",
     // The new rules let every role in with its password.
     "pg_hba.conf (local .*|host [^ ]+ [^ ]+ (127.0.0.1/32|::1/128|localhost) .*|host .* (scram-sha-256|md5))",
-    ...harmless,
   ],
 });
 
 export const specification: Readonly<Record<string, Specified>> = {
   "nx-postgresql-primary": postgresql("primary", ["500m", "1Gi", "2", "4Gi"]),
-  "nx-postgresql-replica": postgresql("replica", ["250m", "512Mi", "1", "2Gi"], "parameter timezone"),
+  "nx-postgresql-replica": postgresql("replica", ["250m", "512Mi", "1", "2Gi"]),
   "nx-pgbouncer": {
     store: "pgbouncer",
     image: "icoretech/pgbouncer-docker:1.24.1",
     program: /^pgbouncer$/,
     initContainer: /user/,
     file: "/etc/pgbouncer/pgbouncer.ini",
-    defaults: { pool_mode: "session" },
+    defaults: { pool_mode: "session", idle_transaction_timeout: "0" },
     adjustable: {
       ...resources("pgbouncer.resources", ["100m", "256Mi", "500m", "512Mi"]),
       replicas: capacity("pgbouncer.replicas", "1"),
@@ -133,7 +132,6 @@ export const specification: Readonly<Record<string, Specified>> = {
       "parameter reserve_pool_size": capacity("pgbouncer.reservePoolSize", "5"),
       "parameter max_db_connections": capacity("pgbouncer.maxDatabaseConnections", "50"),
       "parameter server_lifetime": { setting: "pgbouncer.serverLifetime", specified: "3600" },
-      "parameter idle_transaction_timeout": { setting: "pgbouncer.idleTransactionTimeout", specified: "0" },
       "parameter query_wait_timeout": { setting: "pgbouncer.queryWaitTimeout", specified: "120" },
     },
     harmless: [
@@ -229,15 +227,17 @@ export const specification: Readonly<Record<string, Specified>> = {
       "JVM option -Xmx",
       "variable (ADVERTISED_)?(HOST_NAME|PORT)",
       "variable ENABLE_.*=false",
-      // The new worker and its connector have their own logins, slot and topics, and begin with a snapshot.
+      // The new worker and its connector have their own logins, slot and internal topics.
       "parameter bootstrap.servers=(nx-kafka[^,]*,?)+",
       "parameter (group.id|.*[.]storage[.].*|offset.flush.*|rest[.](advertised.*|port|host.name)|listeners|plugin[.].*)",
       "parameter (config.providers.*|log4j.*|topic.creation.enable|(.*[.])?(security.protocol|sasl[.].*))",
       "(parameter|connector setting) (key|value).converter=org.apache.kafka.connect.json.JsonConverter",
+      // Their effect is compared, as the connector setting `schemas.enable`.
       "(parameter|connector setting) (key|value).converter.schemas.enable",
-      "connector setting (name|connector.class|tasks.max|plugin.name|snapshot.mode|tombstones.on.delete|poll.interval.ms)",
-      "connector setting (database|slot|publication|topic|heartbeat|signal|max|schema.history|errors.log)[.].*",
-      "connector setting (.*[.](handling|precision).mode|include.schema.changes|(producer|admin).override.(sasl|security).*)",
+      "connector setting (name|connector.class|tasks.max|plugin.name|snapshot.mode|poll.interval.ms|include.schema.changes)",
+      "connector setting (database|slot|publication|topic.creation|heartbeat|max|schema.history|errors.log)[.].*",
+      "connector setting (producer|admin).override.(sasl|security).*",
+      "connector setting event.processing.failure.handling.mode=fail",
     ],
   },
 };

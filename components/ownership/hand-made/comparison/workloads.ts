@@ -5,6 +5,7 @@ import { setCommand } from "../../../settings/commands.ts";
 import { parseQuantity } from "../../../settings/quantity.ts";
 import { liveConfiguration, plannedConfiguration, type Ask } from "./configuration.ts";
 import type { Difference } from "./difference.ts";
+import { effectOf } from "./events.ts";
 import { canSucceed } from "./images.ts";
 import { podsOfWorkload } from "./pods.ts";
 import { harmlessEverywhere, type Specified } from "./specification.ts";
@@ -46,7 +47,7 @@ function isKept([name, value]: Entry, planned: readonly string[], specified: Spe
 /** How to keep what has no setting of its own, by the beginning of its name. */
 const ways: Readonly<Record<string, (key: string, value: string, specified: Specified) => string>> = {
   "container ": () => "the new pods take no containers of yours. Run it as a workload of its own",
-  "connector setting ": () => "the new connector does not have it. See that consumers can do without it",
+  "connector setting ": effectOf,
   "connector ": () =>
     "the new worker runs only its own connector, and drops unused slots of former ones. Move it to another Kafka Connect",
   "capture of ": () => "add it to the setting debezium.capture",
@@ -62,6 +63,10 @@ const ways: Readonly<Record<string, (key: string, value: string, specified: Spec
     `the settings have another or an older one than ${value}. Set images.${store}, or images.registry`,
   "securityContext.runAsUser": () =>
     "the new server runs as the specification's user, who must own the data files first",
+  "parameter idle_transaction_timeout": (_, value) =>
+    `the new pooler would end idle transactions at another time. Keep it with ${setCommand("pgbouncer.idleTransactionTimeout", value)}`,
+  "parameter timezone": () =>
+    "sessions would get the specification's time zone, also on the standby. A role can keep its own, by ALTER ROLE",
   "parameter primary_slot_name": () =>
     "the new standby has a slot of its own. Accept it, and drop the old slot after the takeover",
   "parameter synchronous_standby_names": () =>

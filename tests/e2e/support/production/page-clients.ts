@@ -65,7 +65,9 @@ function command(file: string, text: string): string[] {
   return ["node", "--input-type=module", "--eval", [setUp, operation, repeat].join("\n")];
 }
 
-const programs = sections.flat().filter(({ file, expected }) => expected !== undefined && file !== "migrate.mjs");
+const programs = sections
+  .flat()
+  .filter(({ file, expected }) => expected !== undefined && !["migrate.mjs", "platformatic.mjs"].includes(file));
 
 /** The programs of docs/clients.md that have a client. */
 export const pageClients: readonly string[] = programs.map(({ file }) => file);

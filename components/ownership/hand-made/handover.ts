@@ -1,0 +1,133 @@
+/**
+ * Lets the layer's connector go on where a hand-made one stops. It cannot read the former slot, because PostgreSQL looks a publication up as
+ * of the time of each change. So the new publication and slot come first, and the former connector must get past them before anything changes.
+ */
+import type { ClusterApi } from "../../cluster/api.ts";
+import type { Place } from "../../cluster/exec.ts";
+import { until } from "../../cluster/until.ts";
+import { log, Refusal } from "../../contract/messages.ts";
+import { capture } from "../../debezium/capture/pods.ts";
+import { askWorker, positionIn, type ConnectorConfig } from "./connectors.ts";
+import type { FormerCapture } from "./facts.ts";
+import { inDatabase, sqlText } from "./former-capture.ts";
+
+/** By default, Kafka Connect stores a position once a minute. */
+const patience = { timeoutMs: 5 * 60_000, pollMs: 2000 };
+
+const { publication, slot } = capture;
+const ofSlot = (name: string) => `from pg_replication_slots where slot_name = ${sqlText(name)}`;
+const dropSlot = `select from (select pg_drop_replication_slot(slot_name) ${ofSlot(slot)}) dropped`;
+const idsOf = ({ kept }: FormerCapture) => `'{${kept.map(({ id }) => id).join()}}'::oid[]`;
+
+/** Only tables that are published already: without a replica identity, any other would refuse updates. cdc.sql adds the rest. */
+const createPublication = (former: FormerCapture) => `do $$ begin
+  if not exists (select from pg_publication where pubname = '${publication}') then
+    execute 'create publication ${publication}' || coalesce(
+      (select ' for table ' || string_agg('only ' || oid::regclass, ', ') from pg_class where oid = any (${idsOf(former)})), ''
+    ) || ' with (publish_via_partition_root = true)';
+  end if;
+end $$`;
+
+/** The LSN of the last captured change before the new slot, among those that the former one has not confirmed. */
+const lastChange = (former: FormerCapture) => [
+  `select from pg_copy_logical_replication_slot(${sqlText(former.slot)}, 'nx_takeover', true, 'test_decoding')`,
+  `select lsn - '0/0' from pg_logical_slot_peek_changes('nx_takeover', (select confirmed_flush_lsn ${ofSlot(slot)}), null) with ordinality
+    where substring(data from '^table (.+?): (?:INSERT|UPDATE|DELETE):') in (
+      select oid::regclass::text from pg_class where coalesce(pg_partition_root(oid), oid) = any (${idsOf(former)})
+    ) order by ordinality desc limit 1`,
+];
+
+/**
+ * Creates the new publication and slot, and waits until Kafka has every earlier change from the former connector.
+ * @param accept the command by which the user accepts a new snapshot
+ * @throws Refusal if it does not get that far
+ */
+export async function beginHandover(
+  api: ClusterApi,
+  former: FormerCapture,
+  accept: string,
+  waiting = patience,
+): Promise<void> {
+  const { connector, worker, primary } = former;
+  if (primary === undefined) return;
+  const sql = async (purpose: string, ...statements: readonly string[]) =>
+    (
+      await api.execute(primary, {
+        purpose,
+        argv: inDatabase("set statement_timeout = '4min'", ...statements),
+        timeoutMs: patience.timeoutMs,
+      })
+    ).trim();
+  const offsets = askWorker(`/${encodeURIComponent(connector)}/offsets`, "--fail");
+  await log.info(`waiting until the connector ${connector} has reached the new replication slot`);
+  try {
+    const create = `select lsn - '0/0' from pg_create_logical_replication_slot('${slot}', 'pgoutput', false, false, true)`;
+    const start = Number(await sql("create the new replication slot", dropSlot, createPublication(former), create));
+    // In an idle database the connector never gets a later change.
+    const last = await sql("find its last captured change", ...lastChange(former));
+    const behind = async () => {
+      const position = positionIn(await api.execute(worker, { purpose: "name its position", argv: offsets })) ?? 0;
+      return last === "" || position === Number(last) || position >= start ? undefined : "it is stopped, or far behind";
+    };
+    const reason = await until(behind, waiting);
+    if (reason !== undefined) throw new Error(reason);
+  } catch (error) {
+    await sql("drop the new replication slot", dropSlot);
+    throw new Refusal(
+      `The new connector cannot go on from the position of ${connector}: ${(error as Error).message}. No server was changed. Let it ` +
+        `catch up, and update again. Or accept that all rows are sent again, and that deletes meanwhile are lost: ${accept}`,
+    );
+  }
+}
+
+/** Runs once: from then on the database has a heartbeat, and counts as one that Debezium has read. */
+const takePosition = (former: FormerCapture) => `do $$
+declare
+  others constant regclass[] := array(select id from debezium.declared_table where id::oid <> all (${idsOf(former)}));
+  reached constant pg_lsn := (select confirmed_flush_lsn ${ofSlot(former.slot)});
+begin
+  if exists (select from debezium.heartbeat) then
+    return;
+  end if;
+  perform pg_replication_slot_advance(slot_name, reached) ${ofSlot(slot)} and confirmed_flush_lsn < reached;
+  update debezium.reader set prefix = ${sqlText(former.prefix)};
+  insert into debezium.heartbeat default values;
+  if others <> '{}' then
+    call debezium.send_tables(variadic others);
+  end if;
+end $$`;
+
+export interface NewConnector {
+  readonly name: string;
+  readonly config: ConnectorConfig;
+  readonly worker: Place;
+  readonly primary: Place;
+}
+
+/** Registers the new connector as stopped, with the former one's position in place of a snapshot. Its init Job then starts it. */
+export async function endHandover(
+  api: ClusterApi,
+  former: FormerCapture,
+  { name, config, worker, primary }: NewConnector,
+): Promise<void> {
+  // Debezium takes the change at its position for one that it has sent, and no record begins one byte earlier.
+  const argv = inDatabase(takePosition(former), `select confirmed_flush_lsn - '0/1' ${ofSlot(slot)}`);
+  const lsn = Number(await api.execute(primary, { purpose: "take the former connector's position", argv }));
+  const ask = (path: string, method = "GET", body?: object) => {
+    const data = body ? ["--header", "Content-Type: application/json", "--data", JSON.stringify(body)] : [];
+    return api.execute(worker, {
+      purpose: "give the connector its position",
+      argv: askWorker(path, "--request", method, ...data),
+    });
+  };
+  // A worker that has just started refuses requests for a moment.
+  const refusal = await until(async () => {
+    const answer = await ask(`/${name}/offsets`);
+    if (positionIn(answer) !== undefined) return undefined;
+    return answer.includes('"offsets"')
+      ? ask(`/${name}/offsets`, "PATCH", { offsets: [{ partition: { server: former.prefix }, offset: { lsn } }] })
+      : ask("", "POST", { name, config, initial_state: "STOPPED" });
+  }, patience);
+  if (refusal !== undefined)
+    throw new Refusal(`The new connector did not get its position: ${refusal}\nCorrect that, and update again`);
+}

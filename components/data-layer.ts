@@ -81,18 +81,18 @@ export class DataLayer extends pulumi.ComponentResource {
     const stores = { postgresql: this.postgresql, redis, kafka: this.kafka, typesense: this.typesense };
     const layer = { ...context, ...stores };
     const servers = Object.values(stores);
-    const moved = tls?.record(servers, after(...servers)) ?? [];
+    const serversAtMode = tls?.record(servers, after(...servers)) ?? [];
 
     const debezium = new Debezium("nx-debezium", layer, afterTrials);
     this.debezium = debezium;
     const search = usesSearch(settings) ? [new Search("nx-search", { ...layer, debezium }, afterTrials)] : [];
-    createClients({ ...layer, readers: [debezium, ...search], published, moved }, afterTrials);
+    createClients({ ...layer, readers: [debezium, ...search], published, serversAtMode }, afterTrials);
 
     const exposed = [...servers, debezium];
     const monitoring = monitoringInUse(settings.monitoring);
     if (monitoring)
       new Monitoring("monitoring", { settings, monitoring, tls, stores: [...exposed, ...search] }, after(namespaces));
-    new SharedConfig("shared-config", { stores, tls, moved }, after(namespaces));
+    new SharedConfig("shared-config", { stores, tls, serversAtMode }, after(namespaces));
     for (const store of exposed) exposeWithDomain(store, settings.cluster.domain);
     this.connections = exposed.flatMap((store) => store.connections);
     runChecks(namespaces);

@@ -7,7 +7,7 @@ import type { LayerTls } from "./contract/tls.ts";
 export interface PublishedTls {
   readonly tls: Pick<LayerTls, "ca"> | undefined;
   /** Created when the servers have a new `tls.mode`; empty if it stays. */
-  readonly moved: readonly pulumi.Resource[];
+  readonly serversAtMode: readonly pulumi.Resource[];
 }
 
 export const caVariable = (tls: PublishedTls["tls"]): Record<string, pulumi.Input<string>> =>
@@ -17,7 +17,7 @@ export const caVariable = (tls: PublishedTls["tls"]): Record<string, pulumi.Inpu
 export class SharedConfig extends pulumi.ComponentResource {
   constructor(
     name: string,
-    { stores, tls, moved }: PublishedTls & { readonly stores: ByStore<Store> },
+    { stores, tls, serversAtMode }: PublishedTls & { readonly stores: ByStore<Store> },
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super("bana:data:SharedConfig", name, {}, opts);
@@ -25,7 +25,7 @@ export class SharedConfig extends pulumi.ComponentResource {
     const place = { namespace: "nx-backend" } as const;
     const variables = Object.values(stores).map(({ sharedVariables }) => sharedVariables);
     const data = merged([caVariable(tls), ...variables.map(({ plain }) => plain)]);
-    configMap("shared-config", place, data, { ...own, dependsOn: [...moved] });
+    configMap("shared-config", place, data, { ...own, dependsOn: [...serversAtMode] });
     opaqueSecret("nx-shared-secret", place, merged(variables.map(({ secret }) => secret)), own);
     this.registerOutputs();
   }

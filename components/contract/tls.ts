@@ -46,7 +46,7 @@ export const tlsFiles = {
 
 /** What all containers of a pod get. */
 export interface PodTls {
-  /** Of a server. @default only the CA's certificate */
+  /** A server mounts this Secret. @default only the CA's certificate */
   readonly secret?: string;
   readonly annotations?: Readonly<Record<string, Input<string>>>;
   readonly env?: Readonly<Record<string, string>>;
@@ -61,7 +61,7 @@ export interface LayerTls {
   readonly checksum: Output<string>;
   /** When these end, in ISO 8601. */
   readonly expires: Output<string>;
-  /** For a server's pod, which a renewal restarts. */
+  /** Returns what a server's pod gets. A renewal restarts that pod. */
   server(store: StoreName, env: PodTls["env"]): PodTls;
 }
 

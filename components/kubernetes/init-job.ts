@@ -11,7 +11,7 @@ export interface InitJobArgs {
   readonly deadline?: number;
   /** Attempts after the first. @default 3 */
   readonly retries?: number;
-  /** The exit code after which there is no further attempt. The pod needs `keepFailed`. @default none */
+  /** The exit code after which there is no further attempt. @default none */
   readonly finalExitCode?: number;
 }
 

@@ -73,8 +73,6 @@ export interface PodArgs extends BasePodArgs {
 /** The pod of a Job. */
 export interface JobPodArgs extends BasePodArgs {
   readonly container: InitContainerArgs;
-  /** Keep a failed pod, with its logs, and try again in another one. @default its containers start again */
-  readonly keepFailed?: boolean;
 }
 
 /** Text for an argument or a variable of a container, in which Kubernetes reads `$$` as `$`. */
@@ -246,7 +244,8 @@ export function restrictedJobPod(args: JobPodArgs): PodTemplateSpec {
     metadata,
     spec: {
       ...spec,
-      restartPolicy: args.keepFailed === true ? "Never" : "OnFailure",
+      // With OnFailure, Kubernetes deletes the pod of a Job that fails, and its log with it.
+      restartPolicy: "Never",
       containers: [container(args.container, args)],
     },
   };

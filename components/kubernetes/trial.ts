@@ -33,7 +33,6 @@ export class ServerTrial extends pulumi.ComponentResource {
       pool,
       uid,
       gracePeriod: 1,
-      keepFailed: true,
       volumes: { scripts: configFiles(name), tmp: scratch("1Gi") },
       tls: undefined,
       initContainers: [],

@@ -46,7 +46,6 @@ export const transferPod = ({ objectStore, labels, pool, uid, scriptsName, volum
   pool,
   uid,
   gracePeriod: 5,
-  keepFailed: true,
   volumes: { scripts: configFiles(scriptsName), ...volumes, ...caVolume(objectStore) },
 });
 

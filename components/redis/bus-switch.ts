@@ -49,7 +49,7 @@ async function switchBus(api: ClusterApi, mode: keyof typeof busSteps): Promise<
   }
 }
 
-/** For the pod template. If a step is taken back, nodes that have only switched must restart too: their open links stay as they are. */
+/** The pod template gets this. If a step is taken back, nodes that have only switched must restart too: their open links stay as they are. */
 export const stepId = ({ mode }: LayerTls, opts: pulumi.CustomResourceOptions): pulumi.Output<string> =>
   new random.RandomUuid(`${redis.name}-tls-step`, { keepers: { mode } }, opts).result;
 

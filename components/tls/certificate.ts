@@ -64,7 +64,7 @@ async function issue(name: Subject, years: number, extensions: x509.Extension[],
     { CN: [name.commonName] },
   ];
   const identifier = await x509.SubjectKeyIdentifierExtension.create(publicKey);
-  // Copied from the stored authority, not derived again: verifiers compare the bytes of its name and key identifier.
+  // The issuer is copied from the stored authority, not derived again: verifiers compare the bytes of its name and key identifier.
   const issuer = authority && new x509.X509Certificate(authority.certificate);
   const { keyId } = issuer?.getExtension(x509.SubjectKeyIdentifierExtension) ?? identifier;
   const certificate = await x509.X509CertificateGenerator.create({

@@ -19,7 +19,7 @@ export function refusalOfJump(running: readonly TlsMode[], wanted: TlsMode): str
   ].join("\n");
 }
 
-/** Whom the step from this mode cuts off. */
+/** Says which clients the step from this mode cuts off. */
 export function warningOfStep(from: TlsMode, settings: Settings): string | undefined {
   const { mode } = settings.tls;
   const clients: Partial<Record<`${TlsMode} to ${TlsMode}`, string | false>> = {
@@ -56,7 +56,7 @@ export function warningOfImages({ images, kafka }: Settings, observed: ObservedO
 }
 
 /**
- * Who is cut off while a step is unfinished, and both ways on.
+ * Says which clients are cut off while a step is unfinished, and how to finish or undo it.
  * @param update the command that updates the stack
  */
 export function afterFailedStep(from: TlsMode, to: TlsMode, update: string): string {

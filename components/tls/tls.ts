@@ -20,7 +20,7 @@ export interface TlsArgs extends TlsPlan {
   readonly api: ClusterApi;
 }
 
-/** Loaded on demand, which spares previews without TLS its time. */
+/** The library is loaded on demand, so that previews without TLS do not wait for it. */
 const signing = () => import("./certificate.ts");
 
 const authorityOf = async ({ adopted }: TlsArgs): Promise<KeyPair> =>
@@ -125,11 +125,11 @@ class Tls extends pulumi.ComponentResource implements LayerTls {
   }
 }
 
-/** Undefined with `tls.mode: off`. */
+/** There are no certificates with `tls.mode: off`. */
 export const certificates = (args: TlsArgs, opts: pulumi.ComponentResourceOptions): Tls | undefined =>
   args.settings.tls.mode === "off" ? undefined : new Tls("tls", args, opts);
 
-/** Must depend on all stores: until it is written, `status` goes on warning, and the next update repeats a renewal. */
+/** The record must depend on all stores: until it is written, `status` goes on warning, and the next update repeats a renewal. */
 class TlsInForce extends pulumi.ComponentResource {
   constructor(name: string, { mode, expires, keyVersion }: Tls, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:TlsInForce", name, {}, opts);

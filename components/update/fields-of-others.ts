@@ -38,7 +38,7 @@ export function addedFields(owned: readonly (object | undefined)[], declared: ob
 /**
  * Keeps the labels, annotations and keys that others have added to an object with kubectl. Pulumi's provider takes over the fields
  * of every manager whose name begins with `kubectl`, and then removes those that the program does not declare and nobody else
- * manages. So they get a second manager before.
+ * manages. So this hook first gives them a second manager.
  */
 export const keepFieldsOfOthers = (api: ClusterApi): pulumi.ResourceHook =>
   new pulumi.ResourceHook("keep-fields-of-others", async ({ newInputs }) => {
@@ -52,7 +52,7 @@ export const keepFieldsOfOthers = (api: ClusterApi): pulumi.ResourceHook =>
       object,
     );
     if (fieldsV1 === undefined && !others.some(({ manager }) => manager === keeper)) return;
-    // Of two entries of one manager, the API server keeps the later one; and none without fields.
+    // The API server keeps a manager's later entry, and drops an entry without fields.
     const value = {
       manager: keeper,
       operation: "Update",

@@ -14,7 +14,7 @@ import { titleOf } from "./writes.ts";
 const conditionOf = ({ status }: V1Node | PodStatus, type: string) =>
   status?.conditions?.find((each) => each.type === type)?.status;
 
-/** None if the user may not list them. */
+/** Returns no items if the user may not list them. */
 const readAll = async <Item>(api: ClusterApi, path: string) =>
   (await api.lookUpAgain<List<Item>>(path)).object?.items ?? [];
 
@@ -39,7 +39,7 @@ interface DownPod {
   readonly name: string;
   /** "pod nx-kafka-1 is on node worker-2, which is NotReady" */
   readonly cause: string;
-  /** Whether that node explains it. It does not if the pod has never run, or is too large for the node. */
+  /** Whether the absent node is the cause. It is not if the pod has never run, or would not fit on that node. */
   readonly isLost: boolean;
 }
 
@@ -48,7 +48,7 @@ export async function readDownPods(api: ClusterApi, pods: readonly PodStatus[]):
   return found.filter((pod) => pod !== undefined);
 }
 
-/** The cause by the name of each lost pod. */
+/** Maps the name of each lost pod to its cause. */
 export const readLostPods = async (api: ClusterApi, pods: readonly PodStatus[]): Promise<Map<string, string>> =>
   new Map((await readDownPods(api, pods)).filter(({ isLost }) => isLost).map(({ name, cause }) => [name, cause]));
 
@@ -111,7 +111,7 @@ export async function checkRestart(
   );
 }
 
-/** Also says what a safe change restarts. */
+/** Refuses an unsafe restart, and logs what a safe change restarts. */
 export const refuseUnsafeRestarts = (api: ClusterApi): pulumi.ResourceHook =>
   new pulumi.ResourceHook(
     "refuse-restart-beside-lost-pod",

@@ -36,7 +36,7 @@ export const stuckOnFormerImage = ({ status }: Workload, pods: readonly PodStatu
 async function readRefusal(api: ClusterApi, workload: Workload): Promise<string | undefined> {
   const { kind = "", metadata: { name = "", namespace = "" } = {}, spec, status } = workload;
   if (kind === "Deployment") return status?.conditions?.find(({ type }) => type === "ReplicaFailure")?.message;
-  // For the other kinds only events tell, and they outlast their cause.
+  // The other kinds report a refused pod only in events, which outlast their cause.
   if (kind === "StatefulSet" && (status?.replicas ?? 0) >= (spec?.replicas ?? 1)) return undefined;
   // Under a small quota, Jobs take turns.
   const jobs = kind === "Job" ? await api.list<V1Job>({ apiVersion: "batch/v1", kind }, namespace) : [];

@@ -15,14 +15,14 @@ type Kafka = Sent<{
   };
 }>;
 
-/** What the settings decide of the nodes of Strimzi's `Kafka`. */
+/** Returns the fields of Strimzi's `Kafka` by which the settings affect its nodes. */
 export function kafkaNodesOf({ spec }: Kafka = {}) {
   const { version, config, listeners, template } = spec?.kafka ?? {};
   const ports = listeners?.map(({ port }) => port);
   return [version, config, ports, template?.bootstrapService?.metadata?.annotations?.["checksum/pools"]];
 }
 
-/** A workload, an autoscaler, or an operator's `Cluster` or `Kafka`. Of other kinds only the metadata is read. */
+/** A workload, an autoscaler, or an operator's `Cluster` or `Kafka`. Only the metadata of other kinds is read. */
 export type Observed = Workload &
   Kafka &
   Sent<{
@@ -43,7 +43,7 @@ export function reasonToRepair(kind: string, live: Observed, declared: Observed)
     case "Job":
       return status.succeeded ? undefined : "has not completed";
     case "StatefulSet":
-      // The pods of a new one are of its only revision, also if none has started.
+      // A new StatefulSet has only one revision, so its revisions match even if no pod has started.
       if (status.observedGeneration === 1 && spec.replicas && !status.readyReplicas) return "has no ready pod";
       return status.currentRevision === status.updateRevision ? undefined : unfinished;
     case "Deployment": {

@@ -9,7 +9,7 @@ import { isOfDataLayer } from "../contract/names.ts";
 import { reasonToRepair, type Observed } from "./repair-reasons.ts";
 import { writeTo } from "./writes.ts";
 
-/** When the object was last applied again. The program repeats the cluster's value, or the next update would remove it. */
+/** This annotation has the time of the last repair. The program repeats the cluster's value, or the next update would remove it. */
 export const stamp = "bana.data/repaired";
 
 const ofLayer = "labelSelector=app.kubernetes.io/part-of%3Dbana-data-layer";
@@ -35,7 +35,7 @@ export async function observeObjects(api: ClusterApi, { hasStrimzi = false } = {
   return observed;
 }
 
-/** For a user who may not list autoscalers: one that has scaled a Deployment is among its field managers. */
+/** Infers autoscalers for a user who may not list them: one that has scaled a Deployment is among its field managers. */
 async function inferAutoscalers(api: ClusterApi): Promise<readonly Observed[]> {
   const deployments = await api.itemsAt<LiveObject>("/apis/apps/v1/namespaces/nx-persistent/deployments");
   return deployments.flatMap(({ metadata: { name, namespace = "", managedFields = [] } }) =>

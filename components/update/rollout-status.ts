@@ -8,13 +8,13 @@ import type { Pending } from "./wait.ts";
 export interface Rollout extends Pending {
   /** The controller replaces these one at a time, but a store's first new pod may need the others to become ready. */
   readonly outdated?: readonly PodStatus[];
-  /** Set if only lost pods are not ready: which ones, and why. */
+  /** If only lost pods are unready, this names them and their causes. */
   readonly lacksOnly?: string;
 }
 
 const unobserved = "the controller has not observed the change";
 
-/** Undefined if the rollout is complete. */
+/** Returns undefined if the rollout is complete. */
 export async function readRollout(api: ClusterApi, live: Workload, pollMs: number): Promise<Rollout | undefined> {
   const status = pendingRollout(live);
   if (status === undefined) return undefined;

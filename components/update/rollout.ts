@@ -54,7 +54,14 @@ export function providerTimeout(workload: Workload): string {
   return `${Math.ceil((pods * (defaultLimits.progressDeadlineMs + startupMs(workload))) / 60_000) + 5}m`;
 }
 
-/** Begins before the provider changes the workload. Call `outcome` when the provider's wait has ended. */
+/**
+ * Begins before the provider changes the workload. Call `outcome` when the provider's wait has ended.
+ *
+ *     polling ── the provider finishes ──────────────────► polling on ── complete, or only lost pods are left ──► success
+ *        │                                                    ▲    └──── stuck ─────────────────────────────────► failure
+ *        └── stuck, or only lost pods ──► label set ── the provider's wait ends, the label is removed
+ *                                                      (a rollout that was stuck fails here)
+ */
 export function superviseRollout(api: ClusterApi, urn: string, object: ObjectReference, limits = defaultLimits) {
   const applied = new AbortController();
   const poll = async (): Promise<Rollout | undefined> => {

@@ -17,7 +17,7 @@ export type Limits = Readonly<typeof defaultLimits> & {
 
 /** What one poll finds of an object that is not ready. */
 export interface Pending {
-  /** Shown in the resource's row: "2 of 3 pods are ready". */
+  /** Pulumi shows this in the resource's row: "2 of 3 pods are ready". */
   readonly status?: string;
   /** Progress is a stage that was not seen before, so a flapping pod makes none. @default this time does not count */
   readonly stage?: string | undefined;
@@ -38,7 +38,7 @@ export async function waitFor<Found extends Pending>(
   poll: () => Promise<Found | undefined>,
 ): Promise<(Found & { readonly obstacle?: string }) | undefined> {
   const stages = new Set<string>();
-  // Summed up, because a container in CrashLoopBackOff runs in between.
+  // The times are summed, because a container in CrashLoopBackOff runs in between.
   const lasted = new Map<string, number>();
   const pause = () =>
     sleep(pollMs, undefined, { ref: false, signal: wake?.aborted ? undefined : wake }).catch(() => undefined);

@@ -39,7 +39,6 @@ export function storeCheckPod({ store, clusters, owner, secret, ...args }: Store
     pool: args.pool,
     uid: 26,
     gracePeriod: 5,
-    keepFailed: true,
     volumes,
     tls: undefined,
     initContainers: [],

@@ -52,8 +52,8 @@ write_configuration() {
   : >"$RUN/logins"
 }
 
-# What a node does beside its server: without data, it gets its part in the cluster.
-put_to_work() {
+# Starts the scripts that run beside the server. A node without data must first rejoin the cluster.
+start_helpers() {
   [ -s "$DATA/nodes.conf" ] || : >"$DATA/.without-data"
   if [ -e "$DATA/.without-data" ]; then beside rejoin.sh; fi
   beside spread.sh
@@ -67,5 +67,5 @@ beside() {
 lock_volume
 repoint_peers
 write_configuration
-put_to_work
+start_helpers
 exec redis-server "$RUN/redis.conf" "$@"

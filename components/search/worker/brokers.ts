@@ -20,11 +20,11 @@ export interface Partition {
   readonly topic: string;
   readonly topicId: string;
   readonly index: number;
-  /** Negative while it has none. */
+  /** The leader's id is negative while the partition has none. */
   readonly leader: number;
 }
 
-/** By topic: its partitions in their order, none if it does not exist, or Kafka's error. */
+/** Maps each topic to its sorted partitions, or to Kafka's error. A topic that does not exist has none. */
 export type Metadata = ReadonlyMap<string, readonly Partition[] | Error>;
 
 export interface Wanted extends Partition {
@@ -32,11 +32,11 @@ export interface Wanted extends Partition {
 }
 
 export interface Fetched extends Wanted {
-  /** Kafka's name for it, such as `OFFSET_OUT_OF_RANGE`. */
+  /** Kafka's name for the error, such as `OFFSET_OUT_OF_RANGE`. */
   readonly error: string | undefined;
-  /** They may begin before the wanted offset. */
+  /** The records may begin before the wanted offset. */
   readonly records: readonly { readonly offset: number; readonly value: Buffer | null }[];
-  /** The offset after these records, and that after the partition's last one. */
+  /** `next` is the offset after these records, and `end` is the partition's high watermark. */
   readonly next: number;
   readonly end: number;
 }
@@ -45,21 +45,21 @@ export interface Brokers {
   metadata(topics: readonly string[]): Promise<Metadata>;
   /** The offset of the first record since a time, or the partition's end. */
   offsetAt(partition: Partition, time: number): Promise<number>;
-  /** Has an answer for each partition. Waits so many milliseconds for a record. */
+  /** Answers for each partition, after waiting up to `wait` milliseconds for a record. */
   fetch(leader: number, wanted: readonly Wanted[], wait: number): Promise<readonly Fetched[]>;
   close(): Promise<unknown>;
 }
 
-/** Of one answer, compressed: text that repeats itself grows a thousandfold. A larger batch comes alone. */
+/** Limits the compressed size of a fetch, because repetitive text expands a thousandfold. Kafka sends a larger batch alone. */
 const maxBytes = 16 * 1024;
 const controlBatch = 0x20;
 const [readUncommitted, consumer, latest] = [0, -1, -1];
-/** Id and epoch. */
+/** This session id and epoch ask for a fetch without a session. */
 const noSession = [0, -1] as const;
 
 const nameOf = (code: number) => (code === 0 ? undefined : (protocolErrorsCodesById[code] ?? `error ${code}`));
 
-/** The answer even if some of its topics or partitions have an error. */
+/** Returns the response even if some of its topics or partitions have an error. */
 const partly = <Answer>(request: Promise<Answer>): Promise<Answer> =>
   request.catch((error: unknown) => {
     if (error instanceof ResponseError) return error["response"] as Answer;
@@ -87,7 +87,7 @@ export class KafkaBrokers implements Brokers {
   readonly #fetching: ConnectionPool;
   readonly #asking: ConnectionPool;
   #known: ReadonlyMap<number, Broker> = new Map();
-  /** Which broker is asked for metadata: the next one after a failure. */
+  /** Selects the broker that is asked for metadata. A failure moves on to the next one. */
   #turn = 0;
 
   constructor({ brokers, mechanism, usesTls }: Config["kafka"], login: Login) {

@@ -1,73 +1,73 @@
-/** An alias: decides when a copy is built, compared, switched to and given up. All of its writes happen one after the other. */
+/** Decides when an alias's generations are built, compared, made live and dropped. Its writes never overlap. docs/search.md has a diagram. */
 import type { Declaration } from "./config.ts";
-import { Copies } from "./copies.ts";
-import { explain, tellTrace, Uncertain } from "./errors.ts";
+import { Generations } from "./generations.ts";
+import { explain, logTrace, Uncertain } from "./errors.ts";
 import { Follower, startingPoint, type Progress } from "./follower.ts";
 import { lackOfMemory, memoryPerRow } from "./memory.ts";
 import type { Parts } from "./parts.ts";
 import type { Inspection, Plan } from "./catalog/plan.ts";
 import { reportOf, type Command, type Report } from "./report.ts";
 import type { Turns } from "./sharing.ts";
-import type { Copy } from "./state.ts";
+import type { Generation } from "./state.ts";
 
 const minute = 60_000;
 const hour = 60 * minute;
 /** The catalog is read and the state stored every five seconds of the clock, so that all collections share the requests. */
 const period = (time: number) => Math.floor(time / 5000);
-/** Pauses after builds that fail, before it counts: a topic that first rows create has no leader for a moment. */
+/** A failed build is retried after these pauses before it is reported: a new topic has no leader for a moment. */
 const retries = [1000, 2000, 4000, 8000];
 
 export interface CollectionArgs {
   readonly declared: Declaration;
-  /** In UTC. */
+  /** The nightly comparison begins at this hour, in UTC. */
   readonly comparisonHour: number;
-  /** Of builds: each is told the memory that the former has left. */
+  /** Builds load one at a time, so that each sees how much memory the previous one has left. */
   readonly loading: Turns;
   readonly comparing: Turns;
 }
 
-/** The words of an error after which the worker can go on. */
-function reasonOf(error: unknown, { tell }: Parts): string {
+/** Describes an error that the worker can survive, and rethrows any other. */
+function reasonOf(error: unknown, { logLine }: Parts): string {
   if (error instanceof Uncertain) throw error;
-  tellTrace(error, tell);
+  logTrace(error, logLine);
   return explain(error);
 }
 
-/** Use it until a method throws. Another one then continues from the stored state. */
+/** Discard an instance when a method throws: a new one continues from the stored state. */
 export class Collection {
   readonly #parts: Parts;
   readonly #args: CollectionArgs;
-  readonly #copies: Copies;
+  readonly #generations: Generations;
   #inspection: Inspection = { problems: [] };
   #followers: Follower[] = [];
   #lookedAt = 0;
   #failedBuilds = 0;
   #retryAt = 0;
-  /** Why nothing is built of a shape for some time. */
+  /** Builds of this shape are suspended until that time. */
   #blocked: { readonly reason: string; readonly shape: string; readonly until: number } | undefined;
-  /** Why nothing is compared for some time. */
+  /** Comparisons are suspended until that time. */
   #postponed: { readonly reason: string; readonly until: number } | undefined;
 
-  private constructor(parts: Parts, args: CollectionArgs, copies: Copies) {
+  private constructor(parts: Parts, args: CollectionArgs, generations: Generations) {
     this.#parts = parts;
     this.#args = args;
-    this.#copies = copies;
+    this.#generations = generations;
   }
 
   static async open(parts: Parts, args: CollectionArgs): Promise<Collection> {
-    const collection = new Collection(parts, args, await Copies.open(parts, args.declared.name));
+    const collection = new Collection(parts, args, await Generations.open(parts, args.declared.name));
     await collection.#look();
     return collection;
   }
 
-  /** Does a little of everything that is to do. */
+  /** Takes one short step each of following events, building and comparing. */
   async step(): Promise<Progress> {
     if (period(Date.now()) !== period(this.#lookedAt)) await this.#look();
-    const { state } = this.#copies;
+    const { state } = this.#generations;
     const { plan } = this.#inspection;
     if (!plan) return "idle";
     const live = state.live && this.#follower(plan, state.live);
-    // Only an error of following stops the following.
+    // A failed build must not stop the live generation from following events.
     const progress = [
       await live?.step(),
       await this.#advance(plan).catch((error: unknown) => this.#fail(plan, reasonOf(error, this.#parts))),
@@ -77,10 +77,10 @@ export class Collection {
     return (["busy", "waiting", "queued"] as const).find((each) => progress.includes(each)) ?? "idle";
   }
 
-  /** Begins what a person asks for. Resolves with the reason if it cannot. */
+  /** Starts a command of `npm run search`. Resolves with the reason if it is refused. */
   async begin(command: Command): Promise<string | undefined> {
     await this.#look();
-    const { state } = this.#copies;
+    const { state } = this.#generations;
     const { live, former } = state;
     const { plan, problems } = this.#inspection;
     if (!plan || (problems.length > 0 && command !== "back")) return problems.join("; ");
@@ -91,10 +91,10 @@ export class Collection {
     } else if (command === "compare") {
       if (!live) return "it has not been built yet";
       this.#postponed = undefined;
-      this.#follower(plan, live).verify();
+      this.#follower(plan, live).scheduleComparison();
     } else {
       if (!former) return "there is no former collection: it is kept for an hour, and until the next build";
-      // Its events may be gone, or call for a rebuild: a comparison makes up for them.
+      // The events that it missed may have expired, so a comparison replaces them.
       const start = { ...(await startingPoint(this.#parts, plan)), log: plan.log };
       this.#switchTo({ ...former.copy, ...start, outdated: undefined, storage: undefined });
       state.rejected = former.copy.shape === plan.shape ? undefined : plan.shape;
@@ -104,7 +104,7 @@ export class Collection {
   }
 
   report(): Report {
-    const { state, counts } = this.#copies;
+    const { state, counts } = this.#generations;
     const { name } = this.#args.declared;
     return reportOf({
       state,
@@ -132,18 +132,18 @@ export class Collection {
 
   /** Reads the catalog again, and stores the state. */
   async #look(): Promise<void> {
-    const { state } = this.#copies;
+    const { state } = this.#generations;
     const inspection = await this.#parts.source.inspect(this.#args.declared);
     if (JSON.stringify(inspection) !== JSON.stringify(this.#inspection)) this.close();
     this.#inspection = inspection;
     const { plan, problems } = inspection;
     if (problems.length > 0 || state.next?.shape !== plan?.shape) state.next = undefined;
-    // It may miss changes meanwhile.
+    // The live generation may miss changes while the declaration has problems, so a comparison becomes due.
     if (problems.length > 0 && state.live) state.live.storage = undefined;
     if (!state.live || (plan && state.rejected !== plan.shape)) state.rejected = undefined;
-    for (const copy of [state.live, state.next]) {
-      if (!plan || !copy || copy.log === plan.log) continue;
-      Object.assign(copy, { log: plan.log, outdated: "the replication slot, the servers or the topics are new" });
+    for (const generation of [state.live, state.next]) {
+      if (!plan || !generation || generation.log === plan.log) continue;
+      Object.assign(generation, { log: plan.log, outdated: "the replication slot, the servers or the topics are new" });
     }
     if (this.#blocked?.shape !== plan?.shape || Date.now() > (this.#blocked?.until ?? 0)) this.#blocked = undefined;
     if (Date.now() > (this.#postponed?.until ?? 0)) this.#postponed = undefined;
@@ -156,32 +156,32 @@ export class Collection {
   }
 
   async #reconcile(): Promise<void> {
-    await this.#copies.reconcile();
-    const { live, next } = this.#copies.state;
-    const isUsed = ({ copy }: Follower) => copy === live || copy === next;
+    await this.#generations.reconcile();
+    const { live, next } = this.#generations.state;
+    const isUsed = ({ generation }: Follower) => generation === live || generation === next;
     for (const follower of this.#followers) if (!isUsed(follower)) follower.close();
     this.#followers = this.#followers.filter(isUsed);
   }
 
-  #follower(plan: Plan, copy: Copy): Follower {
-    const known = this.#followers.find((follower) => follower.copy === copy);
+  #follower(plan: Plan, generation: Generation): Follower {
+    const known = this.#followers.find((follower) => follower.generation === generation);
     if (known) return known;
-    const follower = new Follower(this.#parts, plan, copy);
+    const follower = new Follower(this.#parts, plan, generation);
     this.#followers.push(follower);
     return follower;
   }
 
   #reasonToBuild(): string | undefined {
-    const { live, next, rejected } = this.#copies.state;
+    const { live, next, rejected } = this.#generations.state;
     const { plan, problems } = this.#inspection;
     if (!plan || problems.length > 0 || next || this.#blocked || rejected !== undefined) return undefined;
     if (!live) return "Typesense does not have it";
     return live.shape === plan.shape ? live.outdated : "its declaration or its view has changed";
   }
 
-  /** A comparison also repairs an outdated copy that cannot be replaced. */
+  /** A comparison also repairs an outdated generation that cannot be replaced. */
   #isComparisonDue(): boolean {
-    const { live, next } = this.#copies.state;
+    const { live, next } = this.#generations.state;
     const { plan, problems } = this.#inspection;
     if (!plan || problems.length > 0 || !live || next || this.#postponed) return false;
     if (this.#reasonToBuild() !== undefined) return false;
@@ -190,22 +190,22 @@ export class Collection {
   }
 
   async #compare(live: Follower | undefined): Promise<Progress> {
-    if (!live || live.copy !== this.#copies.state.live || live.copy.covered || !this.#isComparisonDue()) {
+    if (!live || live.generation !== this.#generations.state.live || live.generation.covered || !this.#isComparisonDue()) {
       this.#args.comparing.delete(this.#parts.source);
       return "idle";
     }
     if (!this.#args.comparing.take(this.#parts.source)) return "queued";
     await live.compare().catch((error: unknown) => {
       this.#postponed = { reason: reasonOf(error, this.#parts), until: Date.now() + 5 * minute };
-      live.distrust();
+      live.scheduleRepair();
     });
     return "busy";
   }
 
   async #build(plan: Plan, reason: string): Promise<void> {
     const { declared } = this.#args;
-    const { source, index, tell } = this.#parts;
-    const { state, counts } = this.#copies;
+    const { source, index, logLine } = this.#parts;
+    const { state, counts } = this.#generations;
     const rows = await source.count(plan.documents);
     const perRow = await memoryPerRow(this.#parts, declared);
     // The former collection makes room, and stays if that is not enough.
@@ -215,12 +215,12 @@ export class Collection {
     state.former = undefined;
     await this.#reconcile();
     const start = await startingPoint(this.#parts, plan);
-    const name = this.#copies.newName();
+    const name = this.#generations.newName();
     await index.create(name, declared.schema);
     const { shape, log, storage } = plan;
     const load = { read: 0, refused: 0, rows };
     state.next = { name, reason, shape, log, storage, comparedAt: Date.now(), refused: [], load, ...start };
-    tell(`${name} is built from ${rows} rows: ${reason}`);
+    logLine(`${name} is built from ${rows} rows: ${reason}`);
     await this.#reconcile();
   }
 
@@ -232,7 +232,7 @@ export class Collection {
       if (!this.#args.loading.take(this.#parts.source)) return "queued";
       await this.#build(plan, reason);
     }
-    const { live, next } = this.#copies.state;
+    const { live, next } = this.#generations.state;
     if (!next) return "idle";
     const { load } = next;
     const progress = await this.#follower(plan, next).step();
@@ -255,25 +255,25 @@ export class Collection {
     return progress;
   }
 
-  #switchTo(copy: Copy): void {
-    const { state } = this.#copies;
+  #switchTo(generation: Generation): void {
+    const { state } = this.#generations;
     state.former = state.live && { copy: state.live, until: Date.now() + hour };
-    Object.assign(state, { live: copy, next: undefined });
+    Object.assign(state, { live: generation, next: undefined });
     this.#failedBuilds = 0;
   }
 
   #fail(plan: Plan, reason: string): void {
     const pause = retries[this.#failedBuilds++];
     if (pause === undefined) return this.#block(plan, reason, minute / 2);
-    this.#copies.state.next = undefined;
+    this.#generations.state.next = undefined;
     this.#retryAt = Date.now() + pause;
-    this.#parts.tell(`the build of ${this.#args.declared.name} has failed, and begins again: ${reason}`);
+    this.#parts.logLine(`the build of ${this.#args.declared.name} has failed, and begins again: ${reason}`);
   }
 
   #block({ shape }: Plan, reason: string | undefined, time: number): void {
     if (reason === undefined) return;
-    this.#copies.state.next = undefined;
+    this.#generations.state.next = undefined;
     this.#blocked = { reason, shape, until: Date.now() + time };
-    this.#parts.tell(`${this.#args.declared.name} is not built: ${reason}`);
+    this.#parts.logLine(`${this.#args.declared.name} is not built: ${reason}`);
   }
 }

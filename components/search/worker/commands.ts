@@ -1,7 +1,7 @@
 /** What `npm run search` and `npm run status` run in a worker's pod. Each resolves with its exit code. */
 import { randomUUID } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
-import type { Desk } from "./desk.ts";
+import type { Coordinator } from "./coordinator.ts";
 import { statusOf, type Command, type Posted } from "./report.ts";
 
 type Print = (line: string) => void;
@@ -16,22 +16,22 @@ function printStatus(posted: Posted, print: Print): boolean {
   return isWell;
 }
 
-export async function status(desk: Desk, print: Print): Promise<number> {
-  return (await desk.read()).map((posted) => printStatus(posted, print)).every(Boolean) ? 0 : 1;
+export async function status(coordinator: Coordinator, print: Print): Promise<number> {
+  return (await coordinator.read()).map((posted) => printStatus(posted, print)).every(Boolean) ? 0 : 1;
 }
 
 /** Asks the active worker, and prints its progress until it is done. */
-export async function request(desk: Desk, command: Command, name: string, print: Print): Promise<number> {
-  const read = async () => (await desk.read()).find(({ collection }) => collection === name);
+export async function request(coordinator: Coordinator, command: Command, name: string, print: Print): Promise<number> {
+  const read = async () => (await coordinator.read()).find(({ collection }) => collection === name);
   const before = await read();
   if (!before) {
     print(
-      `No collection ${JSON.stringify(name)} is declared. Declared: ${(await desk.read()).map((each) => each.collection).join(", ")}`,
+      `No collection ${JSON.stringify(name)} is declared. Declared: ${(await coordinator.read()).map((each) => each.collection).join(", ")}`,
     );
     return 2;
   }
   const id = randomUUID();
-  await desk.request(name, { id, command });
+  await coordinator.request(name, { id, command });
   let [isAnswered, deadline, shown] = [false, Date.now() + patience * 1000, ""];
   for (;;) {
     await pause(500);
@@ -54,7 +54,7 @@ export async function request(desk: Desk, command: Command, name: string, print:
     if (isAnswered && posted.failure === null && !posted.report?.isFailing)
       deadline = (posted.reportedAt ?? 0) + patience * 1000;
     if (Date.now() > deadline) {
-      if (!isAnswered) await desk.request(name, null);
+      if (!isAnswered) await coordinator.request(name, null);
       printStatus(posted, print);
       print(
         isAnswered ? "The workers go on with it when they can." : "No worker has answered. The request is withdrawn.",

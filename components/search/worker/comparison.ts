@@ -1,4 +1,4 @@
-/** Finds and repairs what no event has told. */
+/** Finds and repairs differences that no event has reported. */
 import type { Field } from "./config.ts";
 import { isStoredAs } from "./documents.ts";
 import type { Index } from "./parts.ts";

@@ -9,12 +9,12 @@ export interface Declaration {
   readonly name: string;
   /** SCHEMA.NAME of the table or view. */
   readonly documents: string;
-  /** What Typesense is told. */
+  /** Typesense creates the collection with this schema. */
   readonly schema: Omit<CollectionSettings, "documents" | "changes">;
   readonly links: readonly Link[];
 }
 
-/** What the stack tells the workers, in `config.json`. */
+/** The stack writes this into the workers' `config.json`. */
 export interface Config {
   readonly collections: readonly Declaration[];
   readonly comparisonHour: number;
@@ -22,9 +22,9 @@ export interface Config {
     readonly host: string;
     readonly port: number;
     readonly database: string;
-    /** Name of the servers that share one log. */
+    /** Identifies the servers that share one WAL. It changes with a recovery. */
     readonly logName: string;
-    /** Most connections that read rows. */
+    /** At most this many connections read rows. */
     readonly connections: number;
   };
   readonly kafka: {
@@ -47,7 +47,7 @@ export interface Login {
 export const stateCollection = "nx_search_state";
 
 /** The collections behind an alias have this name and a time. */
-export const copyPrefix = (alias: string): string => `${alias}_nx_`;
+export const generationPrefix = (alias: string): string => `${alias}_nx_`;
 
 /** Regular expression for the names of the collections behind an alias. */
-export const copyPattern = (alias: string): string => `${copyPrefix(alias)}[0-9]{17}`;
+export const generationPattern = (alias: string): string => `${generationPrefix(alias)}[0-9]{17}`;

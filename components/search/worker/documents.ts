@@ -24,7 +24,7 @@ function isNamed({ name }: Field, path: string): boolean {
 }
 
 /**
- * Undefined for a place or a vector that lacks a number.
+ * Returns undefined for a geopoint or a vector that contains a null.
  * @param inherited the field of the enclosing object
  */
 function withoutNullsAt(path: string, value: unknown, fields: readonly Field[], inherited?: Field): unknown {

@@ -6,18 +6,18 @@ export function explain(error: unknown): string {
   return (error.message.includes(cause) ? error.message : `${error.message} ${cause}`).replace(/\s+/g, " ").trim();
 }
 
-/** From ../start.mjs. */
+/** ../start.mjs defines this function, which maps a stack trace to the source files. */
 declare const withSources: ((stack: string) => string) | undefined;
 
 /** Logs where a fault of the program itself has happened. The failures of stores need no trace. */
-export function tellTrace(error: unknown, tell: (line: string) => void): void {
+export function logTrace(error: unknown, logLine: (line: string) => void): void {
   if (![TypeError, RangeError, ReferenceError, SyntaxError].some((kind) => error instanceof kind)) return;
   const { stack = "" } = error as Error;
   for (const frame of (typeof withSources === "function" ? withSources(stack) : stack).match(/^ +at .*/gm) ?? [])
-    tell(frame);
+    logLine(frame);
 }
 
-/** Nobody knows what Typesense has, or whether a write is still on its way: the worker must stop, and the next one begins with a new key. */
+/** The outcome of a write is unknown, and it may still arrive. The worker must stop, and the next one fences it off with a new API key. */
 export class Uncertain extends Error {}
 
 /** Fails if there is no result in time. The work itself goes on. */

@@ -12,7 +12,7 @@ interface Event {
   readonly source?: { readonly ts_ms: number; readonly txId: number | null };
 }
 
-/** Numbers as they are written: JavaScript rounds those beyond 2^53. */
+/** Keeps numbers as text, because JavaScript rounds those beyond 2^53. */
 const exactly = (_: string, value: unknown, context?: { readonly source: string }) =>
   typeof value === "number" ? context?.source : value;
 
@@ -29,7 +29,7 @@ function parsed(json: string, reviver?: typeof exactly): Event | null {
 
 const isRounded = (value: unknown) => typeof value === "number" && !Number.isSafeInteger(value);
 
-/** None if a column is null, or not in the event. */
+/** Returns no value if a column is null, or is not in the event. */
 function valuesOf(key: Key, row: Row | undefined): string[] {
   const parts = partsOf(key).map((part) => ("text" in part ? part.text : row?.[part.column]));
   if (!parts.every((part) => typeof part === "string" || typeof part === "number")) return [];
@@ -37,7 +37,7 @@ function valuesOf(key: Key, row: Row | undefined): string[] {
 }
 
 /**
- * Undefined for what is no event: a tombstone, or a message of somebody else.
+ * Returns undefined for a tombstone, and for a message that is not Debezium's.
  * @param watched columns of the table
  */
 export function changeOf(json: string, table: string, watched: readonly ColumnName[]): Change | undefined {
@@ -49,7 +49,7 @@ export function changeOf(json: string, table: string, watched: readonly ColumnNa
   return {
     table,
     at: event.source.ts_ms,
-    // That of a snapshot is Debezium's own, which runs until the last table is read.
+    // A snapshot event has Debezium's own transaction, which stays open until the last table is read.
     transaction: event.op === "r" ? undefined : (event.source.txId ?? undefined),
     isTruncate: event.op === "t",
     values: watched.flatMap(({ column }) =>

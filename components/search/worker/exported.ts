@@ -13,7 +13,7 @@ export function documentOf(json: string): Document {
   throw new Error(`Typesense has ended an export with: ${json.slice(-200)}`);
 }
 
-/** One document at a time. Node's readline would read a thousand lines ahead, whatever their size. */
+/** Yields one document at a time. Node's readline would read a thousand lines ahead, whatever their size. */
 export async function* documentsIn(exported: Readable): AsyncGenerator<Document> {
   let rest = "";
   for await (const chunk of exported.setEncoding("utf8") as AsyncIterable<string>) {

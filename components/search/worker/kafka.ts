@@ -1,6 +1,6 @@
 /**
- * Debezium's topics, for all collections together: one request for metadata, and one fetch at a time from each broker. Nobody
- * joins a group or commits offsets: each copy has its own positions, in Typesense.
+ * Reads Debezium's topics for all collections, with one metadata request and one fetch at a time from each broker. No reader
+ * joins a group or commits offsets: each generation has its own positions, in Typesense.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { heartbeatTopic } from "../../contract/topics.ts";
@@ -11,7 +11,7 @@ import { changeOf } from "./events.ts";
 import type { Change, Log, Positions } from "./parts.ts";
 import { keyOf, TopicReader, type Answer, type Watched } from "./reader.ts";
 
-/** Milliseconds. `least` lets events gather between two fetches. */
+/** These pauses are in milliseconds. `least` lets events gather between two fetches. */
 const pauses = { metadata: 1000, fetch: 500, least: 20, failed: 500, repeatedError: 60_000 };
 
 function partitionsOf(watched: Watched, metadata: Metadata): Partition[] | Error {
@@ -43,19 +43,19 @@ export class Topics {
   capturedUntil = 0;
   readonly #brokers: Brokers;
   readonly #prefix: string;
-  readonly #tell: (line: string) => void;
+  readonly #logLine: (line: string) => void;
   readonly #readers = new Set<TopicReader>();
   /** The brokers that are being fetched from. */
   readonly #polled = new Set<number>();
-  /** By partition, when it is tried again: Kafka does not wait for the others in a fetch with an error. */
+  /** A partition with an error is left out until this time, because its error makes Kafka answer the whole fetch at once. */
   readonly #retryAt = new Map<string, number>();
-  readonly #toldAt = new Map<string, number>();
+  readonly #loggedAt = new Map<string, number>();
   #isWatching = false;
 
-  constructor(brokers: Brokers, topicPrefix: string, tell: (line: string) => void) {
+  constructor(brokers: Brokers, topicPrefix: string, logLine: (line: string) => void) {
     this.#brokers = brokers;
     this.#prefix = topicPrefix;
-    this.#tell = tell;
+    this.#logLine = logLine;
   }
 
   close(): Promise<unknown> {
@@ -98,7 +98,7 @@ export class Topics {
   /** Finds new topics, partitions and leaders while there are readers. */
   async #watch(): Promise<void> {
     for (this.#isWatching = true; this.#readers.size > 0; await pause(pauses.metadata)) {
-      await this.#assign([...this.#readers]).catch((error: unknown) => this.#complain(error));
+      await this.#assign([...this.#readers]).catch((error: unknown) => this.#logError(error));
     }
     this.#isWatching = false;
   }
@@ -110,7 +110,7 @@ export class Topics {
     for (const reader of readers) {
       const partitions = partitionsOf(reader.watched, metadata);
       if (partitions instanceof Error) {
-        this.#complain(partitions);
+        this.#logError(partitions);
         continue;
       }
       reader.assign(partitions, capturedUntil);
@@ -127,7 +127,7 @@ export class Topics {
       try {
         if (await this.#fetch(broker, round)) await pause(Math.max(0, started + pauses.least - Date.now()));
       } catch (error) {
-        this.#complain(error);
+        this.#logError(error);
         await pause(pauses.failed);
       }
     }
@@ -139,8 +139,8 @@ export class Topics {
     const demands = this.#demands(broker);
     if (demands.size === 0) return true;
     const all = [...demands.values()];
-    // Only the first partition with events is sure to get some, and a request has one offset for each. So both take turns: the
-    // offsets with every round, the partitions at random, lest the two keep step.
+    // Kafka guarantees records only for the first partition that has some, and a request has one offset for each partition. So
+    // the offsets rotate with each round, and the partitions at random, which keeps the two rotations independent.
     const first = Math.floor(Math.random() * all.length);
     const wanted = [...all.slice(first), ...all.slice(0, first)].map(({ partition, offsets }) => ({
       ...partition,
@@ -153,7 +153,7 @@ export class Topics {
       deliver({ ...fetched, capturedUntil }, demands.get(keyOf(fetched))?.readers ?? []);
       if (fetched.error === undefined || fetched.error === "OFFSET_OUT_OF_RANGE") continue;
       this.#retryAt.set(keyOf(fetched), Date.now() + pauses.failed);
-      this.#complain(`${fetched.topic}: ${fetched.error}`);
+      this.#logError(`${fetched.topic}: ${fetched.error}`);
     }
     return areTogether && answers.every(({ next, end }) => next >= end);
   }
@@ -173,10 +173,10 @@ export class Topics {
     return demands;
   }
 
-  #complain(error: unknown): void {
+  #logError(error: unknown): void {
     const line = `Kafka: ${explain(error)}`;
-    if (this.#readers.size === 0 || Date.now() < (this.#toldAt.get(line) ?? 0) + pauses.repeatedError) return;
-    this.#toldAt.set(line, Date.now());
-    this.#tell(line);
+    if (this.#readers.size === 0 || Date.now() < (this.#loggedAt.get(line) ?? 0) + pauses.repeatedError) return;
+    this.#loggedAt.set(line, Date.now());
+    this.#logLine(line);
   }
 }

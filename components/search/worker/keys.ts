@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { rmSync } from "node:fs";
 import { createServer, request, type IncomingMessage, type Server } from "node:http";
 import { text } from "node:stream/consumers";
-import { copyPattern, stateCollection, type Config } from "./config.ts";
+import { generationPattern, stateCollection, type Config } from "./config.ts";
 import { explain } from "./errors.ts";
 import { clientOf, type Access } from "./typesense.ts";
 
@@ -44,7 +44,7 @@ export async function replaceKey(
   const client = clientOf(leader, adminKey, 20);
   const { keys } = await client.keys().retrieve();
   for (const { id } of keys.filter((key) => key.description === description)) await client.keys(id).delete();
-  const names = [stateCollection, ...collections.flatMap(({ name }) => [name, copyPattern(name)])];
+  const names = [stateCollection, ...collections.flatMap(({ name }) => [name, generationPattern(name)])];
   const key = randomBytes(24).toString("hex");
   await client.keys().create({ description, actions, collections: names, value: key });
   return { leader, key };

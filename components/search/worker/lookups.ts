@@ -1,13 +1,13 @@
 /** Finds the documents that a changed row leads to, a page at a time: a category with many products holds up nothing else. */
-import type { Way } from "./catalog/description.ts";
+import type { KeyPath } from "./catalog/description.ts";
 import type { Change, Question, Source } from "./parts.ts";
 
-/** A question that is not answered to its end. */
+/** A question whose answer has further pages. */
 export interface Lookup extends Question {
   after?: string | undefined;
   /** Time of the change that it is for. */
   at: number;
-  /** Tables between that change and this one. */
+  /** Counts the tables between the changed one and this one. */
   hops: number;
   /** Time of a further change after the first page. Starting again at once would never end for a row that changes often. */
   again?: number | undefined;
@@ -15,21 +15,21 @@ export interface Lookup extends Question {
 
 /** Rows can refer to each other in a circle. */
 const maxHops = 10;
-/** In one round, for which other changes wait. */
+/** These limits keep a round short, because other changes wait for it. */
 const most = { questions: 100, values: 200 };
 
 const keyOf = ({ table, column, value, yields }: Question) => JSON.stringify([table, column, value, yields]);
 
 export class Lookups {
-  readonly #ways: readonly Way[];
-  /** In the order of their turns. */
+  readonly #keyPaths: readonly KeyPath[];
+  /** The lookups take turns in the order of this map. */
   readonly #open = new Map<string, Lookup>();
 
-  constructor(ways: readonly Way[], open: readonly Lookup[]) {
-    this.#ways = ways;
-    // Those of a former declaration may name what cannot be read.
+  constructor(keyPaths: readonly KeyPath[], open: readonly Lookup[]) {
+    this.#keyPaths = keyPaths;
+    // Lookups of a former declaration may name columns that can no longer be read.
     const isDeclared = ({ table, column, yields }: Lookup) =>
-      ways.some(({ via }) => via?.table === table && via.column === column) && this.#watched(table).includes(yields);
+      keyPaths.some(({ via }) => via?.table === table && via.column === column) && this.#watched(table).includes(yields);
     for (const lookup of open.filter(isDeclared)) this.#open.set(keyOf(lookup), lookup);
   }
 
@@ -37,7 +37,7 @@ export class Lookups {
     return [...this.#open.values()];
   }
 
-  /** The ids of documents in an event. Notes what must be looked up for the others. */
+  /** Returns the document ids that an event contains, and queues lookups for those that it only leads to. */
   follow({ table, values, at }: Change): string[] {
     return values.flatMap(({ column, value }) => this.#reach({ table, column, value }, at, 0));
   }
@@ -61,15 +61,15 @@ export class Lookups {
   }
 
   #watched(table: string): string[] {
-    return [...new Set(this.#ways.filter((way) => way.table === table).map(({ column }) => column))];
+    return [...new Set(this.#keyPaths.filter((keyPath) => keyPath.table === table).map(({ column }) => column))];
   }
 
   #reach({ table, column, value }: Omit<Question, "yields">, at: number, hops: number): string[] {
-    const ways = this.#ways.filter((way) => way.table === table && way.column === column);
-    for (const { via } of hops < maxHops ? ways : []) {
+    const keyPaths = this.#keyPaths.filter((keyPath) => keyPath.table === table && keyPath.column === column);
+    for (const { via } of hops < maxHops ? keyPaths : []) {
       if (via) for (const yields of this.#watched(via.table)) this.#note({ ...via, value, yields, at, hops });
     }
-    return ways.some(({ via }) => !via) ? [value] : [];
+    return keyPaths.some(({ via }) => !via) ? [value] : [];
   }
 
   #note(lookup: Lookup): void {

@@ -5,8 +5,8 @@ import { setFlagsFromString } from "node:v8";
 import { printable } from "../../settings/printable.ts";
 import { request, status } from "./commands.ts";
 import type { Config, Login } from "./config.ts";
-import { Desk } from "./desk.ts";
-import { explain, tellTrace } from "./errors.ts";
+import { Coordinator } from "./coordinator.ts";
+import { explain, logTrace } from "./errors.ts";
 import { serveKeys } from "./keys.ts";
 import { commands, metricsOf } from "./report.ts";
 import { Worker } from "./work.ts";
@@ -22,7 +22,7 @@ const login = (store: string): Login => ({
 /** Lines have keys and messages of the database's users, which must not act on a terminal or begin a line. */
 const print = (line: string) => console.log(printable(line.replace(/[\r\n]/g, " ")));
 
-/** After the output, which a pipe may not have taken yet. */
+/** Exits once standard output is flushed. */
 const exit = (code: number) => process.stdout.write("", () => process.exit(code));
 
 async function main(word = "", collection = ""): Promise<number | undefined> {
@@ -33,7 +33,7 @@ async function main(word = "", collection = ""): Promise<number | undefined> {
   if (word === "work") {
     // By default the heap grows up to fourfold before the pages that have been written are freed.
     setFlagsFromString("--heap-growing-percent=50");
-    const worker = new Worker({ config, postgresql: login("postgresql"), kafka: login("kafka"), keys, tell: print });
+    const worker = new Worker({ config, postgresql: login("postgresql"), kafka: login("kafka"), keys, logLine: print });
     createServer((_, response) => {
       response
         .writeHead(200, { "content-type": "text/plain; version=0.0.4" })
@@ -43,21 +43,21 @@ async function main(word = "", collection = ""): Promise<number | undefined> {
   }
   const command = commands.find((each) => each === word);
   if (!command && word !== "status") throw new Error(`the command is not one of status, ${commands.join(", ")}`);
-  const desk = await Desk.open(config, login("postgresql"));
-  return command ? request(desk, command, collection, print) : status(desk, print);
+  const coordinator = await Coordinator.open(config, login("postgresql"));
+  return command ? request(coordinator, command, collection, print) : status(coordinator, print);
 }
 
-// Any moment is good: the next worker continues from the stored state.
+// The worker can stop at any moment: the next one continues from the stored state.
 process.once("SIGTERM", () => process.exit(0));
 main(...process.argv.slice(2)).then(
   (code) => code !== undefined && exit(code),
   (error: unknown) => {
-    // Of a database that is new, or whose volumes were lost.
+    // These codes mean that the database is new, or that its volumes were lost.
     const isUnprepared = /^(28|3F|42)/.test((error as { code?: string }).code ?? "");
     const repair =
       ". Repair it: kubectl delete job --namespace nx-persistent nx-postgresql-search-init && pulumi up --refresh --run-program";
     print(`${"failing".padEnd(10)} ${explain(error)}${isUnprepared ? repair : ""}`);
-    tellTrace(error, print);
+    logTrace(error, print);
     exit(1);
   },
 );

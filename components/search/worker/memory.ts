@@ -2,7 +2,7 @@
 import type { Declaration } from "./config.ts";
 import type { Parts } from "./parts.ts";
 
-/** Of the pod's limit. Searches and imports need the rest. */
+/** Collections may use this share of the pod's limit. Searches and imports need the rest. */
 const usable = 0.85;
 /** Typesense's own rule is two to three times the indexed fields. */
 const bytesPerByte = 3;
@@ -10,7 +10,7 @@ const bytesPerDocument = 50;
 
 const mebibytes = (bytes: number) => `${Math.ceil(bytes / 2 ** 20)}Mi`;
 
-/** The memory that a row needs, judged by the first ones. */
+/** Estimates the memory of a row from the first fifty. */
 export async function memoryPerRow({ source }: Parts, { documents, schema }: Declaration): Promise<number> {
   const sample = (await source.rows(documents, await source.ids(documents, undefined, 50))).documents;
   const indexed = schema.fields.filter(({ index }) => index !== false).map(({ name }) => name);
@@ -21,7 +21,7 @@ export async function memoryPerRow({ source }: Parts, { documents, schema }: Dec
   return bytesPerDocument + (bytesPerByte * bytes) / Math.max(1, sample.length);
 }
 
-/** Why Typesense has no room for so many further bytes, once others are freed; undefined if it has. */
+/** Explains why Typesense lacks room for `needed` more bytes after `freed` are released. Returns undefined if it has room. */
 export async function lackOfMemory({ index }: Parts, needed: number, freed = 0): Promise<string | undefined> {
   const { used, limit } = await index.memory();
   const total = used - freed + needed;

@@ -33,20 +33,20 @@ export interface Question extends ColumnName {
 
 /** The primary, for one collection. */
 export interface Source {
-  /** The lock for which a call waits, in words. */
+  /** Describes the lock that a call is waiting for. */
   readonly waitsFor?: string | undefined;
   inspect(declared: Declaration): Promise<Inspection>;
   snapshot(): Promise<Snapshot>;
   count(view: string): Promise<number>;
   /** The next ids in their order. */
   ids(view: string, after: string | undefined, limit: number): Promise<readonly string[]>;
-  /** For the first of these ids: as many as a few megabytes hold, and at least one. */
+  /** Reads the rows of the first ids: as many as fit in a few megabytes, and at least one. */
   rows(view: string, ids: readonly string[]): Promise<Page>;
-  /** For each question the next distinct values, in their order. */
+  /** Returns the next distinct values for each question, sorted. */
   lookUp(questions: readonly Question[], limit: number): Promise<readonly (readonly string[])[]>;
 }
 
-/** By topic: its id, and the next offset of each partition. A topic that is not listed is read from its first event. */
+/** Maps each topic to its id and the next offset of each partition. A topic that is not listed is read from its first event. */
 export type Positions = Readonly<Record<string, { readonly id: string; readonly offsets: readonly number[] }>>;
 
 /** What search takes from an event. */
@@ -54,7 +54,7 @@ export interface Change {
   readonly table: string;
   /** Time of the commit, in milliseconds. */
   readonly at: number;
-  /** Unset for a row that a snapshot has read. */
+  /** A row that a snapshot has read has no transaction. */
   readonly transaction: number | undefined;
   readonly isTruncate: boolean;
   /** The watched keys, before and after. A tuple is a JSON array of texts. */
@@ -63,27 +63,27 @@ export interface Change {
 
 export interface Batch {
   readonly changes: readonly Change[];
-  /** After these changes. */
+  /** These are the positions after the changes. */
   readonly positions: Positions;
   /** Whether Kafka had no further event when it was asked. */
   readonly isAtEnd: boolean;
   /** Whether events at the positions are gone. */
   readonly isLost: boolean;
-  /** When every broker had last answered. */
+  /** Every broker has answered since this time. */
   readonly heardAt: number;
-  /** The events of all commits until this heartbeat are in this batch, or in earlier ones. By PostgreSQL's clock. */
+  /** The events of all commits until this heartbeat are in this batch, or in earlier ones. The time is PostgreSQL's. */
   readonly heartbeatAt: number | undefined;
 }
 
 export interface Reader {
-  /** What has arrived since the last call. Does not wait. */
+  /** Returns what has arrived since the last call, without waiting. */
   take(): Batch;
   close(): void;
 }
 
 /** Debezium's topics. */
 export interface Log {
-  /** The positions of a minute ago: transactions of earlier events are visible by now. */
+  /** Returns the positions of a minute ago: the transactions of earlier events are visible by now. */
   recent(watched: readonly ColumnName[]): Promise<Positions>;
   read(watched: readonly ColumnName[], from: Positions): Reader;
 }
@@ -116,5 +116,5 @@ export interface Parts {
   readonly log: Log;
   readonly index: Index;
   /** Writes a line to the pod's log. */
-  readonly tell: (line: string) => void;
+  readonly logLine: (line: string) => void;
 }

@@ -24,7 +24,7 @@ export function connection(
 
 const reading = {
   default_transaction_read_only: "on",
-  // An error instead of a collection that lacks the rows which a policy hides.
+  // A row security policy then raises an error, instead of hiding rows from the collection.
   row_security: "off",
   // A read that held a view and waited for its table would be one half of a deadlock with a migration.
   lock_timeout: "5ms",
@@ -33,7 +33,7 @@ const reading = {
   jit: "off",
 };
 
-/** Milliseconds. */
+/** These limits are in milliseconds. */
 const timeouts = { quick: 1000, slow: 60_000 };
 const codes = { lockNotAvailable: "55P03", canceled: "57014" };
 
@@ -53,9 +53,9 @@ export interface Pace {
 }
 
 export interface Catalog {
-  /** While it stays the same, so do all descriptions. */
+  /** No description changes while the revision stays the same. */
   readonly revision: string;
-  /** Those of the application's sessions that change what a view gives. */
+  /** These settings of the application's sessions can change a view's result. */
   readonly settings: Settings;
 }
 
@@ -94,7 +94,7 @@ export class Primary {
     return Math.max(0, Date.now() - Math.min(...this.#runningSince.values()));
   }
 
-  /** Later reads have the settings that it finds. */
+  /** Reads the catalog's revision, and the settings that later reads then use. */
   readonly catalog = batched<void, Catalog>(
     async () => {
       const text = "select debezium.search_revision(), debezium.search_settings()";
@@ -120,7 +120,7 @@ export class Primary {
     return rows[0]?.[0] as Description;
   }
 
-  /** In words, the lock that keeps readers from one of these relations, its partitions or its indexes. */
+  /** Describes the lock that blocks reads of one of these relations, its partitions or its indexes. */
   async lockOn(relations: readonly string[]): Promise<string> {
     const text = `select debezium.search_name(l.relation), l.pid, l.granted
                     from pg_locks l left join pg_index i on i.indexrelid = l.relation, coalesce(i.indrelid, l.relation) as own

@@ -1,16 +1,16 @@
-/** The positions of one copy in its topics, and the events that it has not taken yet. */
+/** The positions of one generation in its topics, and the events that it has not taken yet. */
 import type { Fetched, Partition, Wanted } from "./brokers.ts";
 import type { ColumnName } from "./catalog/description.ts";
 import type { Batch, Change, Positions } from "./parts.ts";
 
-/** With more, events wait in Kafka: a copy that is held up costs no memory. */
+/** Beyond this many changes, events wait in Kafka, so a generation that is held up costs no memory. */
 const maxChanges = 2000;
 
-/** By topic, the watched columns of its table; none for the heartbeat. */
+/** Maps each topic to the watched columns of its table. The heartbeat's topic has none. */
 export type Watched = ReadonlyMap<string, readonly ColumnName[]>;
 
 export interface Answer extends Fetched {
-  /** As it was known before the request: the events of all commits until then lie before `end`. */
+  /** The events of all commits until this time lie before `end`, because it was read before the request. */
   readonly capturedUntil: number;
 }
 
@@ -45,7 +45,7 @@ export class TopicReader {
   readonly #answers = new Map<string, Progress>();
   #partitions: readonly Partition[] = [];
   #foundAt = 0;
-  /** Commits until then have no events in other partitions than these. */
+  /** Commits until this time have events only in the known partitions. */
   #foundUntil = 0;
   #changes: Change[] = [];
   #isLost = false;
@@ -69,7 +69,7 @@ export class TopicReader {
     };
   }
 
-  /** Takes note of the partitions that its topics have now. */
+  /** Records the current partitions of its topics. */
   assign(partitions: readonly Partition[], capturedUntil: number): void {
     for (const { topic, topicId, index } of partitions) {
       const position = (this.#positions[topic] ??= { id: topicId, offsets: [] });
@@ -82,7 +82,7 @@ export class TopicReader {
     this.#foundUntil = capturedUntil;
   }
 
-  /** What it needs next of a broker. */
+  /** Returns the partitions and offsets to fetch next from a broker. */
   wanted(broker: number): Wanted[] {
     if (this.#isLost || this.#changes.length >= maxChanges) return [];
     return this.#partitions

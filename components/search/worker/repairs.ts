@@ -1,9 +1,9 @@
-/** Tells a comparison's repairs that no event would have made from those whose events were still on their way. */
-import type { Copy } from "./state.ts";
+/** Separates a comparison's repairs into missed changes, and changes whose events were still on their way. */
+import type { Generation } from "./state.ts";
 
-/** The first ids stand for all others. */
+/** Only this many ids are tracked, as a sample of all. */
 const maxIds = 10_000;
-/** PostgreSQL's clock may be ahead of the worker's by so many milliseconds. */
+/** PostgreSQL's clock may be this many milliseconds ahead of the worker's. */
 const clockSkew = 5000;
 
 export class Repairs {
@@ -22,11 +22,11 @@ export class Repairs {
   }
 
   /** Whether the events of all changes before the last repair have been followed. */
-  areSettled({ heartbeatAt = 0 }: Copy): boolean {
+  areSettled({ heartbeatAt = 0 }: Generation): boolean {
     return this.#unexplained.size === 0 || heartbeatAt > this.#lastAt + clockSkew;
   }
 
-  get missed(): Copy["missed"] {
+  get missed(): Generation["missed"] {
     const [id] = this.#unexplained;
     const count = Math.round(this.#unexplained.size * Math.max(1, this.count / maxIds));
     return id === undefined ? undefined : { count, example: id.slice(0, 100) };

@@ -1,25 +1,25 @@
-/** How a collection is, for `npm run search`, `npm run status` and Prometheus. Times are in milliseconds. */
-import type { Copy, State } from "./state.ts";
+/** The status of a collection, for `npm run search`, `npm run status` and Prometheus. Times are in milliseconds. */
+import type { Generation, State } from "./state.ts";
 
 export const commands = ["rebuild", "back", "compare"] as const;
 export type Command = (typeof commands)[number];
 
 export interface Report {
-  /** Unset until a copy answers searches. */
+  /** This is unset until a generation answers searches. */
   readonly live?: {
     readonly name: string;
     readonly documents: number;
     readonly followedAt: number;
     readonly lag: number;
     readonly heartbeatAt: number | undefined;
-    readonly missed?: Copy["missed"];
+    readonly missed?: Generation["missed"];
   };
-  /** What is being done beside following events. */
+  /** Describes what the worker does besides following events. */
   readonly activity?: string | undefined;
   readonly problems: readonly string[];
   /** Whether the collection is stopped by an error, which is the first problem. */
   readonly isFailing?: boolean;
-  /** To the last request of a person. */
+  /** Answers the last request of `npm run search`. */
   readonly answer?: { readonly id: string; readonly refusal: string | undefined } | undefined;
 }
 
@@ -85,10 +85,10 @@ export interface Posted {
   readonly clockSkew: number;
 }
 
-/** Seconds. When all is well, a report is a few seconds old, and the last heartbeat that came through up to fifteen. */
+/** These limits are in seconds. When all is well, a report is a few seconds old, and the last heartbeat that came through up to fifteen. */
 const patience = { following: 5, report: 20, heartbeat: 25, behind: 60 };
 
-/** Where the changes are that a collection lacks. */
+/** Says where the changes that a collection lacks are held up. */
 function causeOfDelay(captureAge: number, kafkaAge: number): string {
   if (captureAge > patience.heartbeat) {
     return `the events of the last ${captureAge.toFixed(0)} s have not reached Kafka. See "Change data capture is silent" in docs/on-call.md`;
@@ -97,7 +97,7 @@ function causeOfDelay(captureAge: number, kafkaAge: number): string {
   return `Kafka has the events, but ${cause}. See "Search is behind" in docs/on-call.md`;
 }
 
-/** What a report means now: one that is not renewed falls behind. Ages are in seconds, by PostgreSQL's clock. */
+/** Interprets a report at the present time, so a report that is not renewed falls behind. Ages are in seconds, by PostgreSQL's clock. */
 export function statusOf({ collection, report, reportedAt, failure, capturedUntil, clockSkew }: Posted, now: number) {
   const age = (time: number) => Math.max(0, now + clockSkew - time) / 1000;
   const { live, activity, problems = [] } = report ?? {};
@@ -140,7 +140,7 @@ export function statusOf({ collection, report, reportedAt, failure, capturedUnti
   };
 }
 
-/** In Prometheus' text format. Both workers tell the same, also while neither can work. */
+/** Renders Prometheus' text format. Both workers report the same values, even while neither is active. */
 export function metricsOf(posted: readonly Posted[], now: number): string {
   const gauge = (name: string, help: string, valueOf: (status: ReturnType<typeof statusOf>) => number | undefined) => [
     `# HELP bana_search_${name} ${help}`,

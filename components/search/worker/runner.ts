@@ -1,12 +1,12 @@
 /** Runs one collection while this worker has the lock. What fails in it holds up no other. */
 import { setTimeout as pause } from "node:timers/promises";
 import { Collection, type CollectionArgs } from "./collection.ts";
-import type { Request } from "./desk.ts";
-import { explain, tellTrace, Uncertain } from "./errors.ts";
+import type { Request } from "./coordinator.ts";
+import { explain, logTrace, Uncertain } from "./errors.ts";
 import type { Parts } from "./parts.ts";
 import type { Report } from "./report.ts";
 
-/** Milliseconds. Steps that follow each other closely would have a statement and an import for every event. */
+/** These pauses are in milliseconds. Without `least`, every event would get a statement and an import of its own. */
 const pauses = { waiting: 20, queued: 100, idle: 1000, least: 20, failed: 2000 };
 
 export class Runner {
@@ -32,7 +32,7 @@ export class Runner {
     return { ...this.#last, problems, isFailing: this.#failure !== undefined, answer: this.#answer };
   }
 
-  /** For a lock in the database. */
+  /** Whether the collection is waiting for a lock in the database. */
   get isWaiting(): boolean {
     return this.#parts?.source.waitsFor !== undefined;
   }
@@ -62,8 +62,8 @@ export class Runner {
       } catch (error) {
         if (error instanceof Uncertain || stopped.aborted) throw error;
         if (explain(error) !== this.#failure) {
-          parts.tell(`${this.#args.declared.name}: ${explain(error)}`);
-          tellTrace(error, parts.tell);
+          parts.logLine(`${this.#args.declared.name}: ${explain(error)}`);
+          logTrace(error, parts.logLine);
         }
         this.#failure = explain(error);
       } finally {
@@ -83,7 +83,7 @@ export class Runner {
     await pause(Math.max(0, started + pauses.least - Date.now()));
     if (this.#hasNews) return;
     await new Promise<void>((resolve) => {
-      // Until just after a tick of the clock, which idle collections then have in common.
+      // Idle collections wake just after the same tick of the clock, so that they share requests.
       const timer = setTimeout(resolve, pauses[progress] - (Date.now() % pauses[progress]) + 2);
       this.#endPause = () => {
         clearTimeout(timer);

@@ -2,7 +2,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 
 /**
- * Answers the calls of one moment with one request. It begins after each of them, and so no caller gets an old answer.
+ * Answers concurrent calls with one request. The request starts after all of them, so no caller gets a stale answer.
  * @param moment resolves when no further call is waited for
  */
 export function batched<Item, Result>(
@@ -17,7 +17,7 @@ export function batched<Item, Result>(
   };
 }
 
-/** Runs so many tasks at a time, and the others in their order. */
+/** Runs at most `places` tasks at a time, and queues the others. */
 export function limited(places: number): <Result>(task: () => Promise<Result>) => Promise<Result> {
   const waiting: (() => void)[] = [];
   return async (task) => {
@@ -44,7 +44,7 @@ export class Turns extends Set<Holder> {
     this.#places = places;
   }
 
-  /** Whether it has a turn now. */
+  /** Gives the holder a turn if one is free, and returns whether it has one. */
   take(holder: Holder): boolean {
     if ([...this].filter(({ waitsFor }) => waitsFor === undefined).length < this.#places) this.add(holder);
     return this.has(holder);

@@ -2,7 +2,7 @@
 export interface Snapshot {
   /** The first id that is not visible, like all later ones. */
   readonly end: number;
-  /** Earlier ones that are not visible. */
+  /** These earlier transactions are not visible either. */
   readonly running: readonly number[];
   /** The first id that no transaction has got yet. */
   readonly next: number;

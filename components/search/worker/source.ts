@@ -8,7 +8,7 @@ import type { Document, Page, Question, Refused, Source } from "./parts.ts";
 import { GaveWay, type Pace, type Primary } from "./primary.ts";
 import type { Snapshot } from "./snapshot.ts";
 
-/** Of one statement's documents, but for the one that exceeds it. */
+/** One statement returns this many bytes of documents, plus the document that exceeds the limit. */
 const maxBytes = 2_000_000;
 const insufficientPrivilege = "42501";
 
@@ -48,7 +48,7 @@ const documentsOf = (view: string) => `
 export class ViewSource implements Source {
   readonly #primary: Primary;
   readonly #paces: Record<"count" | "ids" | "rows" | "lookUp", Pace> = { count: {}, ids: {}, rows: {}, lookUp: {} };
-  /** By statement, the lock that it waits for. */
+  /** Maps each waiting statement to its lock. */
   readonly #waits = new Map<object, string>();
   #last: { readonly input: string; readonly inspection: Inspection; readonly relations: readonly string[] } | undefined;
 
@@ -118,7 +118,7 @@ export class ViewSource implements Source {
   async lookUp(questions: readonly Question[], limit: number): Promise<readonly (readonly string[])[]> {
     const values: unknown[] = [];
     const parameter = (value: unknown) => `$${values.push(value)}`;
-    // A query for each, so that PostgreSQL plans a rare value and a frequent one differently.
+    // Each question gets its own subquery, so that PostgreSQL plans a rare value and a frequent one differently.
     const queries = questions.map(({ table, column: key, value, yields, after }) => {
       const [given, found] = [isTuple(key) ? (JSON.parse(value) as unknown[]) : [value], expressionOf(yields)];
       const conditions = [

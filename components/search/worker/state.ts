@@ -5,44 +5,44 @@ import type { Plan } from "./catalog/plan.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 /** A collection behind an alias. It has every change before its positions, except those that its lookups are still to find. */
-export interface Copy {
+export interface Generation {
   readonly name: string;
   /** Why it was built. */
   readonly reason: string;
-  /** Those of the plan that it was built by. */
+  /** `shape` and `log` are those of the plan that it was built from. */
   readonly shape: Plan["shape"];
   log: Plan["log"];
-  /** That of the plan by which it was last loaded or compared; unset if a comparison is due. */
+  /** The plan had this value at the last load or comparison. It is unset when a comparison is due. */
   storage?: Plan["storage"] | undefined;
   comparedAt: number;
   /** What the last comparison has repaired, although events should have. */
   missed?: { readonly count: number; readonly example: string } | undefined;
   positions: Positions;
   lookups: Lookup[];
-  /** Set until every row has been read once. */
+  /** This is set until the initial load has read every row. */
   load?: { after?: string | undefined; read: number; refused: number; readonly rows: number } | undefined;
-  /** Set until it has caught up: the load has the changes that were visible before it began. */
+  /** The snapshot before the initial load, whose transactions need no events. It is unset once the generation has caught up. */
   covered?: Snapshot | undefined;
-  /** Why events can no longer make it right. */
+  /** Explains why events alone can no longer bring it up to date. */
   outdated?: string | undefined;
-  /** The first of the rows that it does not have. */
+  /** Lists the first rows that could not become documents. */
   refused: Refused[];
   hasMoreRefused?: boolean | undefined;
-  /** When it was last known how far it is behind, and that time. */
+  /** `lag` is the delay of its changes, as measured at `followedAt`. */
   followedAt: number;
   lag: number;
   /** It has all commits until then, by PostgreSQL's clock. */
   heartbeatAt?: number | undefined;
 }
 
-/** The copies of an alias. */
+/** The generations of an alias. */
 export interface State {
-  /** The one that answers searches. */
-  live?: Copy | undefined;
-  /** The one that is being built. */
-  next?: Copy | undefined;
-  /** The one that answered before, until it is deleted. */
-  former?: { readonly copy: Copy; readonly until: number } | undefined;
-  /** The shape that somebody has gone back from: it is not built again unless they ask. */
+  /** This generation answers searches. */
+  live?: Generation | undefined;
+  /** This generation is being built. */
+  next?: Generation | undefined;
+  /** This generation was live before, and is deleted at `until`. */
+  former?: { readonly copy: Generation; readonly until: number } | undefined;
+  /** `npm run search -- back` has left this shape, which is then built only on request. */
   rejected?: Plan["shape"] | undefined;
 }

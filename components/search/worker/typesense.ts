@@ -10,7 +10,7 @@ import { batched, limited } from "./sharing.ts";
 
 /** What a worker needs to write. */
 export interface Access {
-  /** URL. */
+  /** The leader's URL. */
   readonly leader: string;
   readonly key: string;
 }
@@ -52,7 +52,7 @@ function addressed(ids: readonly string[]) {
   return { filters: groups.map((group) => `id:[${group.join(",")}]`), others: usable.filter((id) => !isPlain(id)) };
 }
 
-/** Without an answer, that of a server which is not available. */
+/** A request without a response counts as 503. */
 const statusOf = (error: unknown) => (error instanceof Errors.TypesenseError ? error.httpStatus : undefined) ?? 503;
 
 async function ask<Result>(request: Promise<Result>): Promise<Result> {
@@ -60,7 +60,7 @@ async function ask<Result>(request: Promise<Result>): Promise<Result> {
     // The library sets no time limit for an import.
     return await within(timeout, request);
   } catch (error) {
-    // After these, nothing has been written.
+    // These statuses guarantee that nothing was written.
     if ([400, 404, 409, 422].includes(statusOf(error))) throw error;
     throw new Uncertain(`Typesense: ${explain(error)}`);
   }
@@ -199,7 +199,7 @@ export class TypesenseIndex implements Index {
     for (const filter_by of filters)
       yield* documentsIn(await ask(this.#documents(collection).exportStream({ filter_by })));
     for (const id of others) {
-      // As bytes: the library would round large numbers.
+      // The document is read as bytes, because the library would round large numbers.
       const path = `/collections/${collection}/documents/${encodeURIComponent(id)}`;
       const json = await ifFound(this.#client.apiCall.get<Buffer>(path, {}, { responseType: "arraybuffer" }));
       if (json) yield { id, json: json.toString() };
@@ -207,7 +207,7 @@ export class TypesenseIndex implements Index {
   }
 
   async *ids(collection: string): AsyncGenerator<readonly string[]> {
-    // Whole documents: with `include_fields`, versions 27 to 30 end the export at one that was deleted meanwhile.
+    // This exports whole documents: with `include_fields`, versions 27 to 30 end the export at one that was deleted meanwhile.
     const page: string[] = [];
     let bytes = 0;
     for await (const { id, json } of documentsIn(await ask(this.#documents(collection).exportStream()))) {

@@ -2,8 +2,8 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { KafkaBrokers } from "./brokers.ts";
 import type { Config, Login } from "./config.ts";
-import { Desk } from "./desk.ts";
-import { explain, tellTrace } from "./errors.ts";
+import { Coordinator } from "./coordinator.ts";
+import { explain, logTrace } from "./errors.ts";
 import { Topics } from "./kafka.ts";
 import { newKey } from "./keys.ts";
 import { Primary } from "./primary.ts";
@@ -19,16 +19,16 @@ export interface WorkerArgs {
   readonly kafka: Login;
   /** Socket of the sidecar. */
   readonly keys: string;
-  readonly tell: (line: string) => void;
+  readonly logLine: (line: string) => void;
 }
 
-/** Milliseconds between two visits to the desk. */
-const visitEvery = 1000;
-/** A read that lasts so many milliseconds is checked as often for being in the way. */
+/** Workers exchange reports and requests with the coordinator at this interval, in milliseconds. */
+const syncEvery = 1000;
+/** A read that takes longer than this many milliseconds is checked at the same interval for blocking another session. */
 const checkEvery = 100;
 
 export class Worker {
-  /** What the desk has last had. */
+  /** These reports were last read from the coordinator. */
   posted: readonly Posted[];
   readonly #args: WorkerArgs;
   #lastFailure = "";
@@ -49,38 +49,38 @@ export class Worker {
     for (;;) {
       await this.#term().catch((error: unknown) => {
         if (explain(error) !== this.#lastFailure) {
-          this.#args.tell(`stopped: ${explain(error)}`);
-          tellTrace(error, this.#args.tell);
+          this.#args.logLine(`stopped: ${explain(error)}`);
+          logTrace(error, this.#args.logLine);
         }
         this.#lastFailure = explain(error);
       });
-      // Longer than a visit: the other worker has its turn first.
-      await pause(2 * visitEvery);
+      // The pause exceeds the other worker's interval, so that it gets the lock first.
+      await pause(2 * syncEvery);
     }
   }
 
   async #term(): Promise<void> {
-    const desk = await Desk.open(this.#args.config, this.#args.postgresql);
+    const coordinator = await Coordinator.open(this.#args.config, this.#args.postgresql);
     try {
-      do this.posted = await desk.read();
-      while (!(await desk.tryLock()) && (await pause(visitEvery, true)));
-      await this.#lead(desk).catch(async (error: unknown) => {
-        // It may be the desk that has failed.
-        await desk.postFailure(explain(error)).catch(() => undefined);
+      do this.posted = await coordinator.read();
+      while (!(await coordinator.tryLock()) && (await pause(syncEvery, true)));
+      await this.#lead(coordinator).catch(async (error: unknown) => {
+        // The coordinator's own connection may be what failed.
+        await coordinator.postFailure(explain(error)).catch(() => undefined);
         throw error;
       });
     } finally {
-      void desk.close();
+      void coordinator.close();
     }
   }
 
-  async #lead(desk: Desk): Promise<void> {
-    const { config, postgresql, kafka, keys, tell } = this.#args;
+  async #lead(coordinator: Coordinator): Promise<void> {
+    const { config, postgresql, kafka, keys, logLine } = this.#args;
     const index = new TypesenseIndex(config.typesense, await newKey(keys));
     await index.prepare();
-    // Also shows that the lock has lasted until now.
-    this.posted = await desk.read();
-    tell("this worker is the active one");
+    // This read also proves that the session, and so the lock, is still alive.
+    this.posted = await coordinator.read();
+    logLine("this worker is the active one");
     const shared = { comparisonHour: config.comparisonHour, loading: new Turns(1), comparing: new Turns(2) };
     const runners = new Map(
       config.collections.map((declared) => {
@@ -90,14 +90,14 @@ export class Worker {
     );
     const primary = new Primary(config, postgresql);
     const stop = new AbortController();
-    const topics = new Topics(new KafkaBrokers(config.kafka, kafka), config.kafka.topicPrefix, tell);
+    const topics = new Topics(new KafkaBrokers(config.kafka, kafka), config.kafka.topicPrefix, logLine);
     const running = [...runners.values()].map((runner) =>
-      runner.run({ source: new ViewSource(primary), index, log: topics.logFor(runner.wake), tell }, stop.signal),
+      runner.run({ source: new ViewSource(primary), index, log: topics.logFor(runner.wake), logLine }, stop.signal),
     );
     try {
-      await Promise.race([...running, this.#visit(desk, primary, topics, runners, stop.signal)]);
+      await Promise.race([...running, this.#sync(coordinator, primary, topics, runners, stop.signal)]);
     } finally {
-      // Nobody waits for what is on its way: the next key makes it harmless.
+      // Requests in flight are not awaited: the next worker's new key fences them off.
       stop.abort();
       index.close();
       void primary.close();
@@ -105,8 +105,8 @@ export class Worker {
     }
   }
 
-  async #visit(
-    desk: Desk,
+  async #sync(
+    coordinator: Coordinator,
     primary: Primary,
     topics: Topics,
     runners: ReadonlyMap<string, Runner>,
@@ -114,14 +114,14 @@ export class Worker {
   ): Promise<void> {
     for (;;) {
       topics.capturedUntil = this.posted[0]?.capturedUntil ?? 0;
-      for (const until = Date.now() + visitEvery; Date.now() < until;) {
+      for (const until = Date.now() + syncEvery; Date.now() < until;) {
         await pause(checkEvery, undefined, { signal: stopped });
-        if (primary.longest >= checkEvery) await desk.giveWay();
+        if (primary.longest >= checkEvery) await coordinator.giveWay();
       }
-      await desk.post(new Map([...runners].map(([name, runner]) => [name, runner.report()])));
+      await coordinator.post(new Map([...runners].map(([name, runner]) => [name, runner.report()])));
       const waiting = [...runners].flatMap(([name, { isWaiting }]) => (isWaiting ? name : []));
-      for (const { collection, request } of await desk.takeRequests(waiting)) runners.get(collection)?.ask(request);
-      this.posted = await desk.read();
+      for (const { collection, request } of await coordinator.takeRequests(waiting)) runners.get(collection)?.ask(request);
+      this.posted = await coordinator.read();
       this.#lastFailure = "";
     }
   }

@@ -1,10 +1,10 @@
-/** Makes documents of a copy what the view has now. */
+/** Writes the view's current rows to a generation's documents. */
 import { withoutNulls } from "./documents.ts";
 import type { Document, Page, Parts, Refused } from "./parts.ts";
 import type { Plan } from "./catalog/plan.ts";
-import type { Copy } from "./state.ts";
+import type { Generation } from "./state.ts";
 
-/** Of one statement and one import. The first is small, because nothing is known of the documents' size. */
+/** A page is one statement and one import. The first is small, because the documents' size is still unknown. */
 const page = { first: 50, rows: 2000, bytes: 1_000_000 };
 /** The state is written every few seconds: only the pod's log has all keys. */
 const keptRefusals = 100;
@@ -12,13 +12,13 @@ const keptRefusals = 100;
 export class Writer {
   readonly #parts: Parts;
   readonly #plan: Plan;
-  readonly #copy: Copy;
+  readonly #generation: Generation;
   #size = page.first;
 
-  constructor(parts: Parts, plan: Plan, copy: Copy) {
+  constructor(parts: Parts, plan: Plan, generation: Generation) {
     this.#parts = parts;
     this.#plan = plan;
-    this.#copy = copy;
+    this.#generation = generation;
   }
 
   /** The next rows in the order of their ids; undefined after the last. */
@@ -27,7 +27,7 @@ export class Writer {
     return ids.length === 0 ? undefined : this.#read(ids);
   }
 
-  /** What the view has for these ids. */
+  /** Yields the view's rows for these ids, in pages. */
   async *pagesOf(ids: readonly string[]): AsyncGenerator<Page> {
     for (let start = 0; start < ids.length;) {
       const read = await this.#read(ids.slice(start, start + this.#size));
@@ -39,10 +39,10 @@ export class Writer {
   /** Writes the rows, and deletes the documents of ids that have none. Resolves with the refused rows. */
   async write({ ids, documents, refused: unreadable }: Page): Promise<readonly Refused[]> {
     const { index } = this.#parts;
-    const { name, shape, load } = this.#copy;
+    const { name, shape, load } = this.#generation;
     const misfits = await this.#import(documents);
     const refused = [...unreadable, ...misfits];
-    // One bad row can make a view fail for every id, and a copy of another shape can refuse every row: neither must empty it.
+    // One bad row can make a view fail for every id, and a generation of another shape can refuse every row: neither must empty it.
     const remaining = new Set([...documents, ...unreadable].map(({ id }) => id));
     if (shape === this.#plan.shape) for (const { id } of misfits) remaining.delete(id);
     const gone = ids.filter((id) => !remaining.has(id));
@@ -53,7 +53,7 @@ export class Writer {
 
   /** Which arrays may have nulls depends on the field and on Typesense's version: only a document that it refuses loses them. */
   async #import(documents: readonly Document[]): Promise<readonly Refused[]> {
-    const write = (some: readonly Document[]) => this.#parts.index.write(this.#copy.name, some);
+    const write = (some: readonly Document[]) => this.#parts.index.write(this.#generation.name, some);
     const refused = new Map((await write(documents)).map((each) => [each.id, each]));
     const stripped = documents.flatMap(({ id, json: given }) => {
       const json = refused.has(id) ? withoutNulls(given, this.#plan.fields) : undefined;
@@ -74,11 +74,11 @@ export class Writer {
   }
 
   #report(read: ReadonlySet<string>, refused: readonly Refused[]): void {
-    const copy = this.#copy;
-    for (const { id, reason } of refused) this.#parts.tell(`${copy.name} refuses ${JSON.stringify(id)}: ${reason}`);
+    const generation = this.#generation;
+    for (const { id, reason } of refused) this.#parts.logLine(`${generation.name} refuses ${JSON.stringify(id)}: ${reason}`);
     const short = refused.map(({ id, reason }) => ({ id: id.slice(0, 1000), reason: reason.slice(0, 200) }));
-    const all = [...copy.refused.filter(({ id }) => !read.has(id)), ...short];
-    copy.refused = all.slice(0, keptRefusals);
-    if (all.length > keptRefusals) copy.hasMoreRefused = true;
+    const all = [...generation.refused.filter(({ id }) => !read.has(id)), ...short];
+    generation.refused = all.slice(0, keptRefusals);
+    if (all.length > keptRefusals) generation.hasMoreRefused = true;
   }
 }

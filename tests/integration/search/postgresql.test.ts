@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import type pg from "pg";
 import type { Declaration } from "../../../components/search/worker/config.ts";
-import { Desk } from "../../../components/search/worker/desk.ts";
+import { Coordinator } from "../../../components/search/worker/coordinator.ts";
 import { isPending, isVisible } from "../../../components/search/worker/snapshot.ts";
 import { Primary } from "../../../components/search/worker/primary.ts";
 import { ViewSource } from "../../../components/search/worker/source.ts";
@@ -58,14 +58,14 @@ const planOf = async (declared = shop) => (await source.inspect(declared)).plan;
 describe("the catalog", () => {
   test("has nothing against a view with a line for each table, or a table without lines", async () => {
     expect(await problemsOf(shop)).toEqual([]);
-    expect((await planOf())?.ways).toContainEqual({
+    expect((await planOf())?.keyPaths).toContainEqual({
       table: "public.categories",
       column: "id",
       via: { table: "sale.products", column: "category_id" },
     });
     expect(await source.inspect(declare("sale.products"))).toMatchObject({
       problems: [],
-      plan: { ways: [{ table: "sale.products", column: "id" }] },
+      plan: { keyPaths: [{ table: "sale.products", column: "id" }] },
     });
   });
 
@@ -261,7 +261,7 @@ describe("the login", () => {
   });
 
   test("has the lock in one session at a time, and each request is taken once", async () => {
-    const open = () => Desk.open({ ...database.config, collections: [shop] }, login);
+    const open = () => Coordinator.open({ ...database.config, collections: [shop] }, login);
     const [first, second] = [await open(), await open()];
     expect([await first.tryLock(), await second.tryLock()]).toEqual([true, false]);
     await second.request("products", { id: "a", command: "rebuild" });

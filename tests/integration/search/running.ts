@@ -12,7 +12,7 @@ import { search } from "../../../components/settings/search.ts";
 import { declarationsOf, nodeOptions } from "../../../components/search/pods.ts";
 import { programFile, workerProgram } from "../../../components/search/program.ts";
 import type { Config } from "../../../components/search/worker/config.ts";
-import { Desk } from "../../../components/search/worker/desk.ts";
+import { Coordinator } from "../../../components/search/worker/coordinator.ts";
 import { serveKeys } from "../../../components/search/worker/keys.ts";
 import { statusOf } from "../../../components/search/worker/report.ts";
 import { eventually } from "../../e2e/support/eventually.ts";
@@ -118,12 +118,12 @@ export class RunningSearch {
 
   /** Waits until these collections, or all, are ready and only follow. */
   async ready(...names: readonly string[]): Promise<void> {
-    const desk = await Desk.open(this.#config, login);
+    const coordinator = await Coordinator.open(this.#config, login);
     await soon(async () => {
-      const posted = (await desk.read()).filter(({ collection }) => names.length === 0 || names.includes(collection));
+      const posted = (await coordinator.read()).filter(({ collection }) => names.length === 0 || names.includes(collection));
       const other = posted.find((each) => each.report?.activity || !statusOf(each, Date.now()).isWell);
       if (other) throw new Error(`${JSON.stringify(other)}\n${this.log.slice(-2000)}`);
-    }).finally(() => desk.close());
+    }).finally(() => coordinator.close());
   }
 
   async typesense(route: string, init: RequestInit = {}): Promise<string> {

@@ -1,7 +1,7 @@
 /** A database in memory with a view of five tables, and the events of its transactions. */
 import { linksOf } from "../../../components/settings/search-links.ts";
 import type { Declaration } from "../../../components/search/worker/config.ts";
-import type { Way } from "../../../components/search/worker/catalog/description.ts";
+import type { KeyPath } from "../../../components/search/worker/catalog/description.ts";
 import type { Change, Document, Source } from "../../../components/search/worker/parts.ts";
 
 export type Row = Readonly<{ id: number; name: string; ref: number }>;
@@ -20,7 +20,7 @@ export const declared: Declaration = {
     "s.categories": ["id = s.products.ref", "id = s.categories.ref"],
   }),
 };
-const ways = declared.links as readonly Way[];
+const keyPaths = declared.links as readonly KeyPath[];
 
 /** A change of a row: without `after` it is deleted, and without both the table is truncated. */
 export interface Write {
@@ -64,7 +64,7 @@ export class ModelDatabase implements Source {
       if (id !== undefined) rows.delete(id);
       if (after) rows.set(after.id, after);
       tables[table] = rows;
-      const columns = ways.filter((way) => way.table === table).map(({ column }) => column as "id" | "ref");
+      const columns = keyPaths.filter((keyPath) => keyPath.table === table).map(({ column }) => column as "id" | "ref");
       const values = [before, replaced, after].flatMap((row) =>
         row ? columns.map((column) => ({ column, value: String(row[column]) })) : [],
       );
@@ -103,7 +103,7 @@ export class ModelDatabase implements Source {
 
   inspect: Source["inspect"] = () =>
     Promise.resolve({
-      plan: { documents: declared.documents, fields: declared.schema.fields, ways, ...this.catalog },
+      plan: { documents: declared.documents, fields: declared.schema.fields, keyPaths, ...this.catalog },
       problems: [],
     });
 

@@ -163,7 +163,7 @@ describe("stack production with a collection", () => {
       (broken) => (writeFileSync(path.join(folder, "config.json"), broken), run()),
     );
     rmSync(folder, { recursive: true });
-    expect(caught?.stdout).toMatch(/at connection \(worker\/primary\.ts, .*\n +at \S*open \(worker\/desk\.ts, /);
+    expect(caught?.stdout).toMatch(/at connection \(worker\/primary\.ts, .*\n +at \S*open \(worker\/coordinator\.ts, /);
     expect(uncaught).toMatchObject({ status: 1, stderr: expect.stringContaining("worker/main.ts") });
     expect({ status, stdout, stderr }).toEqual({
       status: 1,

@@ -50,7 +50,6 @@ function drillPod({ reader, settings, image, pool, storageClass }: DrillArgs): J
     pool,
     uid: 26,
     gracePeriod: 5,
-    keepFailed: true,
     volumes: { ...reader.volumes, data: { ephemeral: { volumeClaimTemplate } } },
     tls: undefined,
     initContainers: [

@@ -69,7 +69,6 @@ function checkPod({ name, recovery }: PlannedCluster, { reader, ...args }: Recov
     pool: args.pool,
     uid: 26,
     gracePeriod: 5,
-    keepFailed: true,
     volumes: { ...reader.volumes, superuser: secretFiles(args.superuser) },
     tls: args.tls,
     initContainers: [],

@@ -7,13 +7,13 @@ export interface ColumnName {
   readonly column: Key;
 }
 
-/** A line of `changes` whose column is known. */
-export type Way = Link & ColumnName;
+/** A resolved line of `changes`: the column by which a changed row leads to documents' ids, directly or through another table. */
+export type KeyPath = Link & ColumnName;
 
 export interface Column {
   readonly name: string;
   readonly number: number;
-  /** As SQL writes it. */
+  /** The text is quoted as in SQL. */
   readonly type: string;
   /** Name of the type without arrays and domains, or `enum` or `record`. */
   readonly base: string;
@@ -39,7 +39,7 @@ export interface Relation {
   readonly name: string;
   /** Table, partitioned table, view, materialized view, foreign table. */
   readonly kind: "r" | "p" | "v" | "m" | "f";
-  /** Of a view, as a `pg_node_tree`. */
+  /** A view has its query here, as a `pg_node_tree`. */
   readonly query: string | null;
   /** Whether the documents are made from it. Others are only named under `changes`. */
   readonly isRead: boolean;

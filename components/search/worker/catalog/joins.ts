@@ -37,7 +37,7 @@ const union = 1;
 const castForms = [1, 2];
 const functions = { concat: 3058, concat_ws: 3059, format: 3539 };
 const casts = ["RELABELTYPE", "COERCEVIAIO", "COERCETODOMAIN", "COLLATEEXPR", "ARRAYCOERCEEXPR"];
-/** Of a view with more combinations, those are left out that differ most from the first. */
+/** If a view has more combinations than this, those that differ most from the first are skipped. */
 const maxJoins = 100;
 
 function remembered<Key, Result>(known: Map<Key, Result>, key: Key, make: () => Result): Result {
@@ -248,7 +248,7 @@ class Walk {
   }
 }
 
-/** Of a function that only casts or concatenates. */
+/** Only a function that casts or concatenates has such a value. */
 function resultOf(call: Node, term: (node: Node | undefined) => Term): Term | undefined {
   const [id, [first, ...rest]] = [call.number("funcid"), call.all("args")];
   if (castForms.includes(call.number("funcformat"))) return term(first);

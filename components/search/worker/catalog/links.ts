@@ -1,6 +1,6 @@
 /** Compares the lines under `changes` with the tables that a view reads. */
 import { columnsOf, type Link } from "../../../settings/search-links.ts";
-import { isKeyType, type Column, type ColumnName, type Description, type Relation, type Way } from "./description.ts";
+import { isKeyType, type Column, type ColumnName, type Description, type Relation, type KeyPath } from "./description.ts";
 import { joinsOf } from "./joins.ts";
 import { reachOf, type Reach } from "./reach.ts";
 
@@ -8,7 +8,7 @@ const isTable = ({ kind }: Relation): boolean => kind === "r" || kind === "p";
 
 const isSame = (a: ColumnName, b: ColumnName) => a.table === b.table && a.column === b.column;
 
-/** Why no event tells the changes of a relation. */
+/** Explains why a relation's changes have no events. */
 function withoutEvents({ name, kind, isLogged, isPartition }: Relation): string | undefined {
   if (kind === "m") return `${name} is a materialized view, whose refresh is in no event. Use a plain view`;
   if (kind === "f") return `${name} is a foreign table, whose changes are in no event. Copy its rows to a table`;
@@ -26,7 +26,7 @@ function unfitColumn(table: string, name: string, columns: readonly Column[]): s
 }
 
 /** The line with its column, or why it cannot be followed. */
-function resolve({ table, column, via }: Link, { relations, references }: Description): Way | string {
+function resolve({ table, column, via }: Link, { relations, references }: Description): KeyPath | string {
   const columnsIn = (name: string) => relations.find((each) => each.name === name && isTable(each))?.columns;
   const [own, others] = [columnsIn(table), via && columnsIn(via.table)];
   if (!own || (via && !others)) return `${own ? via?.table : table} under \`changes\` is no table of the database`;
@@ -43,7 +43,7 @@ function lackingOldValue({ table, column }: ColumnName, { relations }: Descripti
   const columns = relations.find(({ name }) => name === table)?.columns;
   const tables = columns?.find(({ name }) => name === column)?.lackingOldValue ?? [];
   if (tables.length === 0) return [];
-  // Left to the team: it changes the events for every consumer.
+  // The layer does not do this itself, because it changes the events for every consumer.
   const fix = tables.map((each) => `alter table ${each} replica identity full`).join("; ");
   return [
     `the event of a deleted or moved row of ${table} does not have its former ${column}. Add to a migration: ${fix}`,
@@ -52,17 +52,17 @@ function lackingOldValue({ table, column }: ColumnName, { relations }: Descripti
 
 /** The entry under `changes` that a table needs, as YAML; undefined if no line is missing. */
 function entryFor(table: string, { used, missing }: Reach, { references }: Description): string | undefined {
-  if (!missing.some((way) => way.table === table)) return undefined;
-  const ways = [...used].filter((way) => way.table === table);
-  const lines = ways.map((way) => {
-    const { column, via } = way;
+  if (!missing.some((keyPath) => keyPath.table === table)) return undefined;
+  const keyPaths = [...used].filter((keyPath) => keyPath.table === table);
+  const lines = keyPaths.map((keyPath) => {
+    const { column, via } = keyPath;
     if (!via) return column;
-    const isReferred = references.some(({ from, to }) => isSame(from, via) && isSame(to, way));
+    const isReferred = references.some(({ from, to }) => isSame(from, via) && isSame(to, keyPath));
     return `${isReferred ? "" : `${column} = `}${via.table}.${via.column}`;
   });
   const special = lines.length > 1 ? /[',]/ : /^'|: | #/;
   const value = lines.map((line) => (special.test(line) ? JSON.stringify(line) : line)).join(", ");
-  const isComputed = ways.some(({ column }) => column.includes("||"));
+  const isComputed = keyPaths.some(({ column }) => column.includes("||"));
   const index = isComputed ? ", and give the view's id an index on the same expression (docs/search.md)" : "";
   return `\`${table}: ${lines.length > 1 ? `[${value}]` : value}\`${index}`;
 }
@@ -74,8 +74,8 @@ const rewrite =
 export function checkLinks(documents: Relation, declared: readonly Link[], description: Description) {
   const links = isTable(documents) && declared.length === 0 ? [{ table: documents.name, column: "id" }] : declared;
   const resolved = links.map((link) => resolve(link, description));
-  const ways = resolved.filter((each) => typeof each !== "string");
-  const reach = reachOf(joinsOf(documents, description), ways, description);
+  const keyPaths = resolved.filter((each) => typeof each !== "string");
+  const reach = reachOf(joinsOf(documents, description), keyPaths, description);
   const fix = (verb: string, table = "") => {
     if (reach.unreachable.has(table)) return `. ${rewrite}`;
     const entry = entryFor(table, reach, description);
@@ -97,7 +97,7 @@ export function checkLinks(documents: Relation, declared: readonly Link[], descr
     ...links
       .filter(({ via }) => via && !hasLine(via.table))
       .map(({ table, via }) => `the line of ${table} leads to ${via?.table}, which has no line under \`changes\``),
-    ...ways.flatMap(({ table, column: key }) =>
+    ...keyPaths.flatMap(({ table, column: key }) =>
       columnsOf(key).flatMap((column) => lackingOldValue({ table, column }, description)),
     ),
   ];
@@ -106,5 +106,5 @@ export function checkLinks(documents: Relation, declared: readonly Link[], descr
   const gaps = tables
     .filter((table) => isSound(table) && fix("Write", table) !== "")
     .map((table) => `a changed row of ${table} does not lead to all of its documents${fix("Write", table)}`);
-  return { ways, problems: [...new Set(problems)], gaps };
+  return { keyPaths, problems: [...new Set(problems)], gaps };
 }

@@ -1,14 +1,14 @@
-/** Makes of a declaration and the catalog what a collection follows, and finds what speaks against building it. */
+/** Derives a collection's plan from its declaration and the catalog, and finds the problems that prevent a build. */
 import { sha256 } from "../../../passwords/digest.ts";
 import type { Declaration, Field } from "../config.ts";
-import { isKeyType, type Column, type Description, type Relation, type Routine, type Way } from "./description.ts";
+import { isKeyType, type Column, type Description, type Relation, type Routine, type KeyPath } from "./description.ts";
 import { checkLinks } from "./links.ts";
 
 export interface Plan {
   /** SCHEMA.NAME of the table or view. */
   readonly documents: string;
   readonly fields: readonly Field[];
-  readonly ways: readonly Way[];
+  readonly keyPaths: readonly KeyPath[];
   /** Digest of the declaration and the view. */
   readonly shape: string;
   /** Changes where events may be missing: with the slot, the servers and the topics. */
@@ -18,9 +18,9 @@ export interface Plan {
 }
 
 export interface Inspection {
-  /** Unset if no document can be read. */
+  /** The plan is unset if no document can be read. */
   readonly plan?: Plan;
-  /** With one of these, nothing is built. A collection that exists follows as well as it can. */
+  /** Any problem prevents builds. An existing collection still follows what it can. */
   readonly problems: readonly string[];
   /** Changes that lead to no document. The collection is built and compared all the same, but is not ready. */
   readonly gaps?: readonly string[];
@@ -59,12 +59,12 @@ function fieldProblems(field: Field, { name: view, columns }: Relation): string[
 
 const whenSearching = "which changes without an event. Put the time into the document, and filter when you search";
 
-/** A line for a table that a function reads is believed. */
-function gapsOf({ name, tables, isDynamic, isUnstable }: Routine, ways: readonly Way[]): string[] {
+/** A line of `changes` for a table that a function reads cannot be verified, so it is trusted. */
+function gapsOf({ name, tables, isDynamic, isUnstable }: Routine, keyPaths: readonly KeyPath[]): string[] {
   const fix = "in the view itself, with a line under `changes`";
   return [
     ...tables
-      .filter((table) => !ways.some((way) => way.table === table))
+      .filter((table) => !keyPaths.some((keyPath) => keyPath.table === table))
       .map((table) => `the function ${name} reads ${table}, whose changes lead to no document. Join the table ${fix}`),
     ...(isDynamic && tables.length === 0
       ? [`the function ${name} runs dynamic SQL. Join each table that it reads ${fix}`]
@@ -78,7 +78,7 @@ const digest = (value: unknown) => sha256(JSON.stringify(value)).slice(0, 16);
 interface Surroundings {
   /** Names of the servers and of the topics. */
   readonly log: readonly string[];
-  /** Those that the view is read with. */
+  /** The view is read with these settings. */
   readonly settings: object;
 }
 
@@ -93,21 +93,21 @@ export function inspect(declared: Declaration, description: Description, { log, 
   if (!id)
     return { problems: [`${documents} has no column id. Use a view that calls its key so: select KEY as id, ...`] };
   if (!isKeyType(id)) return { problems: [`${documents}.id is ${id.type}: it must be a whole number, uuid or text`] };
-  const { ways, problems, gaps } = checkLinks(relation, declared.links, description);
+  const { keyPaths, problems, gaps } = checkLinks(relation, declared.links, description);
   if (relation.kind === "m" || relation.kind === "f") return { problems };
   const columns = relation.columns.map(({ name, type }) => [name, type]);
-  // In any order: Pulumi and people sort lines.
-  const lines = ways.map((way) => JSON.stringify(way)).sort();
+  // The order of the lines must not matter, because Pulumi and people sort them.
+  const lines = keyPaths.map((keyPath) => JSON.stringify(keyPath)).sort();
   return {
     plan: {
       documents,
       fields: schema.fields,
-      ways,
+      keyPaths,
       shape: digest([documents, schema, lines, columns, description.definition]),
       log: digest([log, description.slot]),
       storage: digest([description.storage, settings, description.routines]),
     },
-    gaps: [...gaps, ...description.routines.flatMap((routine) => gapsOf(routine, ways))],
+    gaps: [...gaps, ...description.routines.flatMap((routine) => gapsOf(routine, keyPaths))],
     problems: [
       ...problems,
       ...description.unstable.map((call) => `${documents} uses ${call}, ${whenSearching}`),

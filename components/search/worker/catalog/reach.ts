@@ -1,12 +1,12 @@
 /** Checks that the lines lead from every row in a join to the document's id, and finds those that are missing. */
 import { concatenationOf, isTuple, partsOf, tupleOf, type Key, type KeyPart } from "../../../settings/search-links.ts";
-import { isKeyType, type Description, type Way } from "./description.ts";
+import { isKeyType, type Description, type KeyPath } from "./description.ts";
 import type { Join, Read, Term } from "./joins.ts";
 
 export interface Reach {
   /** The given lines that lead somewhere. */
-  readonly used: ReadonlySet<Way>;
-  readonly missing: readonly Way[];
+  readonly used: ReadonlySet<KeyPath>;
+  readonly missing: readonly KeyPath[];
   /** Tables with rows from which no line can lead. */
   readonly unreachable: ReadonlySet<string>;
 }
@@ -68,14 +68,14 @@ class Search {
   }
 
   /** Follows lines as far as they lead. Returns those that do. */
-  follow(ways: readonly Way[]): Way[] {
-    for (let next; (next = this.open.find((read) => ways.some((way) => this.#leads(way, read))));)
+  follow(keyPaths: readonly KeyPath[]): KeyPath[] {
+    for (let next; (next = this.open.find((read) => keyPaths.some((keyPath) => this.#leads(keyPath, read))));)
       this.#reached.add(next);
-    return ways.filter((way) => this.#join.reads.some((read) => this.#leads(way, read)));
+    return keyPaths.filter((keyPath) => this.#join.reads.some((read) => this.#leads(keyPath, read)));
   }
 
   /** A line that reaches a further read: straight to the id, or else by the most columns, of which a tenant's is only one. */
-  suggest(): Way | undefined {
+  suggest(): KeyPath | undefined {
     const [direct] = this.open.flatMap((read) => this.#toId(read) ?? []);
     const indirect = this.open.flatMap((read) =>
       [...this.#reached].flatMap((other) => this.#toRead(read, other) ?? []),
@@ -83,11 +83,11 @@ class Search {
     return direct ?? indirect.sort((a, b) => partsOf(b.column).length - partsOf(a.column).length)[0];
   }
 
-  #leads(way: Way, read: Read): boolean {
-    const { table, column, via } = way;
+  #leads(keyPath: KeyPath, read: Read): boolean {
+    const { table, column, via } = keyPath;
     if (table !== read.table.name) return false;
     const own = termsOf(read, column);
-    if (!via) return this.#isEqual(own[0], this.#join.id) || this.#isShortcut(way, read);
+    if (!via) return this.#isEqual(own[0], this.#join.id) || this.#isShortcut(keyPath, read);
     // The view says nothing of a table that it does not read.
     if (!this.#description.relations.some(({ name, isRead }) => name === via.table && isRead)) return true;
     return [...this.#reached].some(
@@ -97,7 +97,7 @@ class Search {
   }
 
   /** A table that the view joins through others may have the id too, in a foreign key that the view does not use. */
-  #isShortcut({ table, column }: Way, read: Read): boolean {
+  #isShortcut({ table, column }: KeyPath, read: Read): boolean {
     const { reads, id } = this.#join;
     if (this.#toId(read) || reads.some((other) => other !== read && other.table === read.table)) return false;
     if (![...this.#reached].some((other) => other !== read && this.#toRead(read, other))) return false;
@@ -117,7 +117,7 @@ class Search {
     return usableColumns(read).find((name) => this.#isEqual(read.columns.get(name), term));
   }
 
-  #toId(read: Read): Way | undefined {
+  #toId(read: Read): KeyPath | undefined {
     const table = read.table.name;
     const whole = this.#columnWith(read, this.#join.id);
     if (whole !== undefined) return { table, column: whole };
@@ -133,7 +133,7 @@ class Search {
     return parts.some((part) => "column" in part) ? { table, column: concatenationOf(parts) } : undefined;
   }
 
-  #toRead(read: Read, other: Read): Way | undefined {
+  #toRead(read: Read, other: Read): KeyPath | undefined {
     const partner = (name: string) => this.#columnWith(other, read.columns.get(name));
     const own = usableColumns(read).filter((name) => partner(name) !== undefined);
     if (own.length === 0) return undefined;
@@ -142,12 +142,12 @@ class Search {
   }
 }
 
-export function reachOf(joins: readonly Join[], ways: readonly Way[], description: Description): Reach {
-  const [used, unreachable, missing] = [new Set<Way>(), new Set<string>(), [] as Way[]];
+export function reachOf(joins: readonly Join[], keyPaths: readonly KeyPath[], description: Description): Reach {
+  const [used, unreachable, missing] = [new Set<KeyPath>(), new Set<string>(), [] as KeyPath[]];
   for (const join of joins) {
     const search = new Search(join, description);
     for (let left = Infinity; ;) {
-      for (const way of search.follow([...ways, ...missing])) used.add(way);
+      for (const keyPath of search.follow([...keyPaths, ...missing])) used.add(keyPath);
       // A column whose name no line can have leads nowhere.
       const next = search.open.length < left && search.suggest();
       if (!next) break;

@@ -1,10 +1,10 @@
 /** The stored state of an alias, and the collections and the alias in Typesense that it describes. */
-import { copyPattern, copyPrefix } from "./config.ts";
+import { generationPattern, generationPrefix } from "./config.ts";
 import { Uncertain } from "./errors.ts";
 import type { Parts } from "./parts.ts";
 import type { State } from "./state.ts";
 
-export class Copies {
+export class Generations {
   readonly state: State;
   /** Number of documents by collection, as of the last `reconcile`. */
   counts: ReadonlyMap<string, number> = new Map();
@@ -19,17 +19,17 @@ export class Copies {
     this.state = JSON.parse(stored ?? "{}") as State;
   }
 
-  static async open(parts: Parts, alias: string): Promise<Copies> {
-    return new Copies(parts, alias, await parts.index.state(alias));
+  static async open(parts: Parts, alias: string): Promise<Generations> {
+    return new Generations(parts, alias, await parts.index.state(alias));
   }
 
   newName(): string {
-    return `${copyPrefix(this.#alias)}${new Date().toISOString().replace(/\D/g, "")}`;
+    return `${generationPrefix(this.#alias)}${new Date().toISOString().replace(/\D/g, "")}`;
   }
 
-  /** Stores the state, and then makes Typesense agree with it: whoever continues after a failure does the same. */
+  /** Stores the state, and then makes Typesense match it. A worker that takes over after a failure repeats the second part. */
   async reconcile(): Promise<void> {
-    const { index, tell } = this.#parts;
+    const { index, logLine } = this.#parts;
     const { state } = this;
     this.counts = await index.collections();
     if (state.live && !this.counts.has(state.live.name)) state.live = undefined;
@@ -42,19 +42,19 @@ export class Copies {
     const target = await index.target(this.#alias);
     if (state.live && state.live.name !== target) {
       await index.point(this.#alias, state.live.name);
-      tell(`${this.#alias} is now ${state.live.name}`);
+      logLine(`${this.#alias} is now ${state.live.name}`);
     }
     const used = [state.live?.name ?? target, state.next?.name, state.former?.copy.name];
-    const ours = new RegExp(`^${copyPattern(this.#alias)}$`);
+    const ours = new RegExp(`^${generationPattern(this.#alias)}$`);
     for (const name of [...this.counts.keys()].filter((each) => ours.test(each) && !used.includes(each))) {
       await index.drop(name);
-      tell(`${name} was deleted`);
+      logLine(`${name} was deleted`);
     }
   }
 
   async #save(): Promise<void> {
     const { index } = this.#parts;
-    // Later positions must not be written over the documents of a backup.
+    // A restore has replaced the state: newer positions would skip events that the restored documents lack.
     if ((await index.state(this.#alias)) !== this.#stored) {
       throw new Uncertain("Typesense has another state than this worker has left: it continues from there");
     }

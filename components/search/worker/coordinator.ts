@@ -1,4 +1,4 @@
-/** Where workers and commands meet, in the primary: a lock says who works, and a table has the reports and the requests. */
+/** Coordinates workers and commands through the primary: an advisory lock elects the active worker, and a table holds reports and requests. */
 import pg from "pg";
 import type { Config, Login } from "./config.ts";
 import type { Command, Posted, Report } from "./report.ts";
@@ -15,7 +15,7 @@ const lock = "7960239220641129320";
 /** PostgreSQL takes the lock from a worker that hangs, or whose machine is lost. */
 const session = { idle_session_timeout: "10s", statement_timeout: "5s" };
 
-export class Desk {
+export class Coordinator {
   readonly #client: pg.Client;
   readonly #names: readonly string[];
 
@@ -27,16 +27,16 @@ export class Desk {
   static async open(
     { postgresql, collections }: Pick<Config, "postgresql" | "collections">,
     login: Login,
-  ): Promise<Desk> {
+  ): Promise<Coordinator> {
     const client = new pg.Client({
       ...connection(postgresql, login, session),
       connectionTimeoutMillis: 5000,
       query_timeout: 8000,
     });
-    // The next statement fails too.
+    // The next statement reports a lost connection.
     client.on("error", () => undefined);
     await client.connect();
-    return new Desk(
+    return new Coordinator(
       client,
       collections.map(({ name }) => name),
     );
@@ -101,7 +101,7 @@ export class Desk {
   }
 
   /**
-   * The open requests, which nobody else gets then.
+   * Removes the open requests from the table, and returns them.
    * @param waiting collections that cannot answer now: their requests stay, and can be withdrawn
    */
   async takeRequests(waiting: readonly string[] = []): Promise<{ collection: string; request: Request }[]> {

@@ -12,7 +12,6 @@ export default {
   testMatch: ["<rootDir>/tests/{unit,integration}/**/*.test.ts"],
   // Some tests start servers or jest itself, and `npm test` gives them what others leave of a busy machine.
   testTimeout: 300_000,
-  // A failed test may leave a process running, for which jest would wait for ever.
-  forceExit: true,
+  globalTeardown: "<rootDir>/tests/end-of-jest.mjs",
   modulePathIgnorePatterns: ["<rootDir>/.state/", "<rootDir>/dist/"],
 };

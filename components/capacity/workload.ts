@@ -1,4 +1,4 @@
-import { drillName } from "../postgresql/cloudnative-pg/endpoints.ts";
+import { drillName } from "../contract/names.ts";
 import type { Amounts } from "./amounts.ts";
 
 /** A resource as the program registers it. */

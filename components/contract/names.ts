@@ -23,6 +23,15 @@ export const searchUser = "nx.search-worker";
 /** PostgreSQL's roles for Debezium and for the search workers. */
 export const readerRoles = { capture: "cdc_user", search: "search_user" } as const;
 
+/** The applications' database. */
+export const database = "nx_seller_core";
+
+/** Debezium's publication and replication slot. */
+export const captureNames = { publication: "nx_cdc", slot: "nx_debezium" } as const;
+
+/** The CronJob that rehearses a recovery of PostgreSQL. */
+export const drillName = "nx-postgresql-drill";
+
 /** Labels of every object of the data layer. */
 export const commonLabels = {
   "app.kubernetes.io/part-of": "bana-data-layer",

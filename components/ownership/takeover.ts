@@ -3,7 +3,6 @@ import * as pulumi from "@pulumi/pulumi";
 import { withLabels, type ClusterApi, type LiveObject } from "../cluster/api.ts";
 import { log } from "../contract/messages.ts";
 import { psql } from "../contract/psql.ts";
-import { debezium, registration } from "../debezium/endpoint.ts";
 import { acceptCommand } from "./hand-made/comparison/difference.ts";
 import type { ConnectorConfig } from "./hand-made/connectors.ts";
 import { positionLoss, type HandMade } from "./hand-made/facts.ts";
@@ -12,6 +11,10 @@ import { warningOfFormerTools } from "./hand-made/former-tools.ts";
 import { labelPods } from "./hand-made/labels.ts";
 import { save, savedFacts } from "./hand-made/saved.ts";
 import { stepFor, table, type Succession } from "./takeover-plan.ts";
+
+// A hand-made layer has these names too.
+const primary = { namespace: "nx-persistent", pod: "nx-postgresql-primary-0", container: "postgresql" };
+const debezium = { namespace: "nx-search", name: "nx-debezium", pods: { "app.kubernetes.io/name": "debezium" } };
 
 interface PodMaker {
   readonly spec: { readonly template: { readonly metadata: { readonly labels: Readonly<Record<string, string>> } } };
@@ -49,8 +52,6 @@ export async function beginTakeover(
   await labelPods(api, serversOf(existing));
 }
 
-const primary = { namespace: "nx-persistent", pod: "nx-postgresql-primary-0", container: "postgresql" };
-
 /** Gives the new connector the former one's position, before its Job registers it. */
 export function continueCapture(api: ClusterApi, { capture }: HandMade): pulumi.ResourceTransformation {
   if (capture === undefined || capture.obstacle !== undefined) return () => undefined;
@@ -75,7 +76,7 @@ export function continueCapture(api: ClusterApi, { capture }: HandMade): pulumi.
     });
   });
   return ({ type, name: job, props, opts }) =>
-    type === "kubernetes:batch/v1:Job" && job === registration.pods["app.kubernetes.io/name"]
+    type === "kubernetes:batch/v1:Job" && job === `${name}-init`
       ? { props, opts: pulumi.mergeOptions(opts, { hooks: { beforeCreate: [hook] } }) }
       : undefined;
 }

@@ -1,3 +1,5 @@
+export { database } from "../contract/names.ts";
+
 /** Roles that BANA's applications and operators know. */
 export const roles = {
   superuser: "postgres",
@@ -8,10 +10,7 @@ export const roles = {
   metrics: "nx_metrics",
 } as const;
 
-/** The applications' database. */
-export const database = "nx_seller_core";
-
-/** The same database through the pooler in session mode. */
+/** The applications' database through the pooler in session mode. */
 export const sessionDatabase = "nx_seller_core_session";
 
 /** Extensions of the applications' database. */

@@ -30,4 +30,4 @@ export const kafkaConfig = serverParameters(/^[a-z][a-z0-9._-]*$/, owned)
       context.addIssue({ code: "custom", path: [key], message });
     }
   })
-  .describe("Further broker configurations, such as `offsets.retention.minutes`: see docs/parameters-and-clients.md");
+  .describe("Further broker configurations, such as `offsets.retention.minutes`: see docs/parameters.md");

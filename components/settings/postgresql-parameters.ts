@@ -45,7 +45,7 @@ const owned: OwnedKeys = [
 ];
 
 export const postgresqlParameters = serverParameters(/^[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)?$/, owned).describe(
-  "Further server parameters, such as `max_wal_size`: see docs/parameters-and-clients.md",
+  "Further server parameters, such as `max_wal_size`: see docs/parameters.md",
 );
 
 export const postgresqlExtensions = z

@@ -38,9 +38,7 @@ export const settingsSchema = z
     typesense: typesense.describe("Typesense").prefault({}),
     debezium: debezium.describe("Change data capture with Debezium").prefault({}),
     search: search.describe("Typesense collections that are kept in sync with the database").prefault({}),
-    clients: clients
-      .describe("Services with logins and rights of their own: see docs/parameters-and-clients.md")
-      .default({}),
+    clients: clients.describe("Services with logins and rights of their own: see docs/logins.md").default({}),
     tls: tls.describe("Encryption in transit: see docs/tls.md").prefault({}),
     monitoring: monitoring.describe("Metrics, alerts and dashboards").prefault({}),
   })

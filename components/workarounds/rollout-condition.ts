@@ -1,6 +1,7 @@
 /**
  * Pulumi's Kubernetes provider (4.25) cannot end its own wait for a rollout before the timeout, and may accept the status from before
  * a change. So it gets a JSONPath (RFC 9535) to wait for, which a label can satisfy too.
+ * Upstream: https://github.com/pulumi/pulumi-kubernetes/issues/2824
  */
 
 /** The label that ends the provider's wait. */

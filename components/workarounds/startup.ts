@@ -1,6 +1,6 @@
 /**
  * Saves a third of the program's time. Its entry points import it before everything else. It changes the whole process, which
- * other programs that use the components may not want.
+ * other programs that use the components may not want. Upstream: https://github.com/pulumi/pulumi/issues/3671
  */
 import type * as Pulumi from "@pulumi/pulumi";
 import { createRequire } from "node:module";

@@ -28,14 +28,16 @@ const tickets = new ApplicationPod("tickets", "changes.mjs");
 /** The commands that install stack `staging`, whose name the layer's Kafka user has: those before the preview, and the others. */
 const install = () =>
   splitAt(
-    commandsOf("docs/install.md", "A stack", {
-      "pulumi login": `pulumi login ${user.backend}`,
-      CONTEXT: session().cluster.context,
-      CLASS: "csi-sc-vnpaycloud",
-      // The cluster has one node, and the settings select none.
-      "NODE1 NODE2": "--all --overwrite",
-      NODE3: "--all --overwrite",
-    }),
+    ["Set up", "Staging"].flatMap((title) =>
+      commandsOf("docs/install.md", title, {
+        "pulumi login": `pulumi login ${user.backend}`,
+        CONTEXT: session().cluster.context,
+        CLASS: "csi-sc-vnpaycloud",
+        // The cluster has one node, and the settings select none.
+        "NODE1 NODE2": "--all --overwrite",
+        NODE3: "--all --overwrite",
+      }),
+    ),
     "pulumi preview",
   );
 

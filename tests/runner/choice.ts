@@ -9,6 +9,13 @@ const full = "full";
 const production = "production";
 const help = "See: npm test -- --help";
 
+/** Suites that have become part of another one. */
+const merged = new Map([
+  ["production-clients", "production-settings"],
+  ["production-parameters", "production-settings"],
+  ["production-monitoring", "production-search"],
+]);
+
 /** What one run of `npm test` consists of. */
 export interface Choice {
   readonly tiers: readonly Tier[];
@@ -26,7 +33,7 @@ export function choiceOf(words: readonly string[], only?: string): Choice {
   if (words.length === 0) return { tiers, suites: suitesOf(["core"]) };
   if (words.length === 1 && words[0] === full) return { tiers, suites: runnableSuites() };
   const named = tiers.filter((tier) => words.includes(tier));
-  const names = words.filter((word) => !tiers.some((tier) => tier === word));
+  const names = words.filter((word) => !tiers.some((tier) => tier === word)).map((name) => merged.get(name) ?? name);
   if (names.includes(full)) throw new UsageError(`"${full}" runs everything, and goes with no other word. ${help}`);
   if (named.includes("e2e")) return { tiers: named, suites: names.length === 0 ? runnableSuites() : suitesOf(names) };
   if (names.length === 0) return { tiers: named, suites: [] };

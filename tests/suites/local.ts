@@ -72,8 +72,14 @@ export const localSuites: readonly Suite[] = [
   {
     name: "local-search",
     stack: "local",
-    files: ["search", "monitoring"],
-    covers: ["components/search", "components/monitoring", "components/postgresql/metrics.yaml", "docs/search.md"],
+    files: ["search", "monitoring", "runbook"],
+    covers: [
+      "components/search",
+      "components/monitoring",
+      "components/postgresql/metrics.yaml",
+      "docs/search.md",
+      "docs/on-call.md",
+    ],
   },
   {
     name: "local-volumes",

@@ -81,14 +81,8 @@ export const productionSuites: readonly Suite[] = [
   {
     name: "production-search",
     stack: "local-production",
-    files: production("search"),
-    covers: ["components/search"],
-  },
-  {
-    name: "production-monitoring",
-    stack: "local-production",
-    files: production("monitoring"),
-    covers: ["components/monitoring", "tools/local/monitoring"],
+    files: production("search", "monitoring", "runbook"),
+    covers: ["components/search", "components/monitoring", "tools/local/monitoring", "docs/on-call.md"],
   },
   {
     name: "production-freshness",
@@ -104,16 +98,10 @@ export const productionSuites: readonly Suite[] = [
     ],
   },
   {
-    name: "production-clients",
+    name: "production-settings",
     stack: "local-production",
-    files: production("client-rights"),
-    covers: ofClients,
-  },
-  {
-    name: "production-parameters",
-    stack: "local-production",
-    files: production("server-parameters"),
-    covers: ofParameters,
+    files: production("client-rights", "server-parameters"),
+    covers: [...ofClients, ...ofParameters],
   },
   {
     name: "production-tls",

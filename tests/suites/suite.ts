@@ -23,6 +23,7 @@ export const ofClients = [
   "components/postgresql/reconcile",
   "components/redis/logins",
   "components/typesense/keys",
+  "docs/logins.md",
 ];
 export const ofTls = [
   "components/tls",
@@ -35,5 +36,5 @@ export const ofParameters = [
   "components/kubernetes/trial.ts",
   "components/trials.ts",
   ...["parameters.ts", "trial.sh", "trial.sql", "trial.ts"].map((file) => `components/postgresql/${file}`),
-  "docs/parameters-and-clients.md",
+  "docs/parameters.md",
 ];

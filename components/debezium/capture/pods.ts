@@ -1,4 +1,4 @@
-import { readerRoles } from "../../contract/names.ts";
+import { captureNames, readerRoles } from "../../contract/names.ts";
 import { psql } from "../../contract/psql.ts";
 import type { DebeziumSettings } from "../../settings/index.ts";
 import { captureInit } from "./endpoint.ts";
@@ -8,8 +8,7 @@ export const job = "nx-postgresql-cdc-init";
 /** Names in the database that Debezium is configured with. */
 export const capture = {
   role: readerRoles.capture,
-  publication: "nx_cdc",
-  slot: "nx_debezium",
+  ...captureNames,
   connected: "select debezium.free_slot()",
   signals: "debezium.signal",
   /** Empty tables that each snapshot reads first and last: see gaps.sql and follow.sql. */

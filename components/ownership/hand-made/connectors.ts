@@ -1,5 +1,5 @@
 /** The connectors of a Kafka Connect that was made by hand. */
-import { database } from "../../postgresql/names.ts";
+import { database } from "../../contract/names.ts";
 
 /** The command that sends a request to the worker in the same pod. */
 export const askWorker = (path: string, ...options: readonly string[]): readonly string[] => [

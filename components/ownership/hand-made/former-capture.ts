@@ -2,7 +2,7 @@
 import type { ClusterApi } from "../../cluster/api.ts";
 import { NoAnswer, type Place } from "../../cluster/exec.ts";
 import { psql } from "../../contract/psql.ts";
-import { database } from "../../postgresql/names.ts";
+import { database } from "../../contract/names.ts";
 import { captures, type DebeziumSettings } from "../../settings/debezium.ts";
 import { askWorker, positionIn, type ConnectorConfig } from "./connectors.ts";
 import type { FormerCapture, FormerTable } from "./facts.ts";

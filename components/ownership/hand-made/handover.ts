@@ -6,7 +6,7 @@ import type { ClusterApi } from "../../cluster/api.ts";
 import type { Place } from "../../cluster/exec.ts";
 import { until } from "../../cluster/until.ts";
 import { log, Refusal } from "../../contract/messages.ts";
-import { capture } from "../../debezium/capture/pods.ts";
+import { captureNames } from "../../contract/names.ts";
 import { askWorker, positionIn, type ConnectorConfig } from "./connectors.ts";
 import type { FormerCapture } from "./facts.ts";
 import { inDatabase, sqlText } from "./former-capture.ts";
@@ -14,7 +14,7 @@ import { inDatabase, sqlText } from "./former-capture.ts";
 /** By default, Kafka Connect stores a position once a minute. */
 const patience = { timeoutMs: 5 * 60_000, pollMs: 2000 };
 
-const { publication, slot } = capture;
+const { publication, slot } = captureNames;
 const ofSlot = (name: string) => `from pg_replication_slots where slot_name = ${sqlText(name)}`;
 const dropSlot = `select from (select pg_drop_replication_slot(slot_name) ${ofSlot(slot)}) dropped`;
 const idsOf = ({ kept }: FormerCapture) => `'{${kept.map(({ id }) => id).join()}}'::oid[]`;

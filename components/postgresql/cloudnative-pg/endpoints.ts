@@ -1,4 +1,5 @@
 import type { Endpoint } from "../../contract/endpoint.ts";
+import { drillName } from "../../contract/names.ts";
 
 const namespace = "nx-persistent";
 
@@ -62,7 +63,7 @@ export const recoveryCheck = {
   ports: {},
 } as const satisfies Endpoint;
 
-export const drillName = "nx-postgresql-drill";
+export { drillName };
 
 /** The Jobs that rehearse a recovery; only clients. */
 export const drill = {

@@ -1,4 +1,4 @@
-/** The client of docs/parameters-and-clients.md, in a namespace of its own, on either stack. */
+/** The client of docs/logins.md, in a namespace of its own, on either stack. */
 import { mandatoryPolicies } from "../../../tools/launcher/pulumi/policy-pack.ts";
 import { ApplicationPod } from "./application-pod.ts";
 import { mergeConfiguration } from "./configuration-file.ts";
@@ -76,7 +76,7 @@ export function describeClientRights({ before, disrupt }: Steps): void {
     await askApplication("index", "products", "oak chair");
     await askApplication("index", "customers", "a name");
     await before?.();
-    mergeConfiguration(blocksOf("docs/parameters-and-clients.md", "Clients", "yaml").join(""));
+    mergeConfiguration(blocksOf("docs/logins.md", "Declare a client", "yaml").join(""));
     await configure("pgbouncer.maxDatabaseConnections", "25");
     started = await launch(["start"], { timeout: 900 });
     await Promise.all([reports.start(), stranger.start()]);

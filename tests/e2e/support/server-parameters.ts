@@ -1,4 +1,4 @@
-/** The parameters of docs/parameters-and-clients.md, on either stack. */
+/** The parameters of docs/parameters.md, on either stack. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { mandatoryPolicies } from "../../../tools/launcher/pulumi/policy-pack.ts";
@@ -13,7 +13,7 @@ import { session } from "./session.ts";
 import { configure, planned, pulumi, tryPulumi, unset } from "./stack.ts";
 
 const up = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
-const block = (language: string) => blocksOf("docs/parameters-and-clients.md", "Server parameters", language).join("");
+const block = (language: string) => blocksOf("docs/parameters.md", "Set them", language).join("");
 const application = new ApplicationPod("tuned", "client-rights.mjs");
 const asApplication = async (...statements: string[]): Promise<unknown> =>
   JSON.parse(await application.run(["sql", ...statements], { timeout: 60 }));

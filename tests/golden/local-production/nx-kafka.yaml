@@ -135,7 +135,7 @@ Job nx-broker/nx-kafka-scram-init (not in production):
             - name: ndots
               value: "4"
         enableServiceLinks: false
-        restartPolicy: OnFailure
+        restartPolicy: Never
         securityContext:
           fsGroup: 1000
           fsGroupChangePolicy: OnRootMismatch

@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    production-offered: 027bc3b09deb7b40e09bc317632455c16b595e548a9eef492c65a1b9e988fc18
-    other: 8e7c493a3c081cb25fe9deb283ba935c418a26889ef73d4bfcff2b998cbd2f33
+    production-offered: 40471345120369c2579b52365d283bf2c34cabe3118ac3baefed693fc66fbd17
+    other: 8d73339c5ced1ddf393285b9e26b3511c866ec3829a3241fc6601d9bccac37fc
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

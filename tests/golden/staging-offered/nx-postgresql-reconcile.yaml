@@ -101,7 +101,7 @@ Job nx-persistent/nx-postgresql-logins (not in staging):
         enableServiceLinks: false
         nodeSelector:
           node.kubernetes.io/pool: default
-        restartPolicy: OnFailure
+        restartPolicy: Never
         securityContext:
           fsGroup: 70
           fsGroupChangePolicy: OnRootMismatch
@@ -197,7 +197,7 @@ Job nx-persistent/nx-postgresql-reconcile (not in staging):
         enableServiceLinks: false
         nodeSelector:
           node.kubernetes.io/pool: default
-        restartPolicy: OnFailure
+        restartPolicy: Never
         securityContext:
           fsGroup: 70
           fsGroupChangePolicy: OnRootMismatch

@@ -495,7 +495,7 @@ Job nx-persistent/nx-postgresql-metrics-init (not in staging):
         enableServiceLinks: false
         nodeSelector:
           node.kubernetes.io/pool: default
-        restartPolicy: OnFailure
+        restartPolicy: Never
         securityContext:
           fsGroup: 70
           fsGroupChangePolicy: OnRootMismatch

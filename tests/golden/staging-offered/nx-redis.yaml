@@ -78,7 +78,7 @@ Job nx-broker/nx-redis-logins (not in staging):
         enableServiceLinks: false
         nodeSelector:
           node.kubernetes.io/pool: default
-        restartPolicy: OnFailure
+        restartPolicy: Never
         securityContext:
           fsGroup: 999
           fsGroupChangePolicy: OnRootMismatch

@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    staging-offered: cc16f046b91d1c314e67094c0200033bd0813a7743e8dc68e16ff08a65bdf83a
-    other: d232e3f9625ef46b8ae777dced4c6d3486ceb101aee7889b85beb4023a055d6d
+    staging-offered: 2c62fc78a61bc63fd69586fb75ef0182cdb714d1254af69017fae5264c93a876
+    other: 829699dd00d529261f3c372a00d976848b8d3f48edd3204162b2e55805fa8820
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

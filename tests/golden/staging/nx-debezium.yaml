@@ -423,7 +423,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
         enableServiceLinks: false
         nodeSelector:
           node.kubernetes.io/pool: default
-        restartPolicy: OnFailure
+        restartPolicy: Never
         securityContext:
           fsGroup: 70
           fsGroupChangePolicy: OnRootMismatch
@@ -507,7 +507,7 @@ Job nx-search/nx-debezium-init:
         enableServiceLinks: false
         nodeSelector:
           node.kubernetes.io/pool: default
-        restartPolicy: OnFailure
+        restartPolicy: Never
         securityContext:
           fsGroup: 1001
           fsGroupChangePolicy: OnRootMismatch

@@ -136,7 +136,7 @@ Job nx-broker/nx-kafka-scram-init:
         enableServiceLinks: false
         nodeSelector:
           node.kubernetes.io/pool: default
-        restartPolicy: OnFailure
+        restartPolicy: Never
         securityContext:
           fsGroup: 1000
           fsGroupChangePolicy: OnRootMismatch

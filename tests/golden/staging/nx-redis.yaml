@@ -23,7 +23,7 @@ ConfigMap nx-broker/nx-redis:
     replicas-per-master: |
       0
     spread.sh: components/redis/node/spread.sh 2b864e9ef928
-    start.sh: components/redis/node/start.sh 8b1f2c8ac5ee
+    start.sh: components/redis/node/start.sh 09856ea6ecb6
     stop.sh: components/redis/node/stop.sh 64b472eb9a25
     take-over.sh: components/redis/admin/take-over.sh c92780175478
     tend.awk: components/redis/node/tend.awk ac6dcce0b818
@@ -99,7 +99,7 @@ Job nx-broker/nx-redis-cluster-init:
         enableServiceLinks: false
         nodeSelector:
           node.kubernetes.io/pool: default
-        restartPolicy: OnFailure
+        restartPolicy: Never
         securityContext:
           fsGroup: 999
           fsGroupChangePolicy: OnRootMismatch
@@ -291,7 +291,7 @@ StatefulSet nx-broker/nx-redis:
     template:
       metadata:
         annotations:
-          checksum/files: 667cccd18e65b9cd878a8c5a9e0da06e083f2340492e92ef2df7bea5b7218b45
+          checksum/files: d07d67515db97be36f84814f20188102b0d41e2122f2d3368b85fda292fdfe44
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: redis

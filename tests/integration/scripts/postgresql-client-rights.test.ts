@@ -108,7 +108,7 @@ test("the application restores its own dump", () => {
 });
 
 test("the page's restore of an older dump gives today's rights, also after a client's removal", () => {
-  const [dump, restore] = blocksOf("docs/parameters-and-clients.md", "Dumps", "sh").join("").split("\n");
+  const [dump, restore] = blocksOf("docs/logins.md", "Dumps", "sh").join("").split("\n");
   const own = `PGHOST=127.0.0.1 PGDATABASE=${database} PGUSER=${application} PGPASSWORD=${application}-first`;
   const type = (line = "") => primary.run("sh", "-ec", `cd "$0"; export ${own}; ${line}`, primary.volume);
   migrate("insert into crm.leads default values");
@@ -159,7 +159,7 @@ test("the page's statements give it what maintains a table", () => {
   const uses = ["refresh materialized view finance.sums", "select setval('finance.totals_id_seq', 9)"];
   uses.push("analyze finance.totals", "truncate finance.totals");
   for (const use of uses) expect(as("reports", use)).toContain("permission denied");
-  migrate(blocksOf("docs/parameters-and-clients.md", "Migrations", "sql").join(""));
+  migrate(blocksOf("docs/logins.md", "Migrations", "sql").join(""));
   expect(uses.map((use) => as("reports", use))).toEqual(["", "9", "", ""]);
 });
 
@@ -168,7 +168,7 @@ test("the page's statements close what PUBLIC gives, and the application keeps i
   const uses = ["select refund(1)", "select lo_from_bytea(0, 'a')", "select lo_create(0)", "select lo_creat(-1)"];
   uses.push("select pg_logical_emit_message(true, 'a', 'b')", "create temporary table own ()");
   for (const use of uses) expect(as("reports", use)).not.toContain("ERROR");
-  migrate(blocksOf("docs/parameters-and-clients.md", "What every role may do", "sql").join(""), "postgres");
+  migrate(blocksOf("docs/logins.md", "What every role may do", "sql").join(""), "postgres");
   for (const use of uses) {
     expect(as("reports", use)).toContain("permission denied");
     expect(as(application, use)).not.toContain("ERROR");

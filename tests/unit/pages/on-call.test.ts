@@ -3,11 +3,19 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { searchWorkers } from "../../../components/search/endpoint.ts";
 import { workers } from "../../../components/search/pods.ts";
+import { runbookBlocks } from "../../e2e/support/runbook-blocks.ts";
 
 const project = path.resolve(import.meta.dirname, "../../..");
 
-test("the commands in docs/on-call.md name Services, Deployments and scripts of staging or production", () => {
-  const page = readFileSync(path.join(project, "docs/on-call.md"), "utf8");
+const page = readFileSync(path.join(project, "docs/on-call.md"), "utf8");
+
+test("each command block of docs/on-call.md has an end-to-end test, or a reason why not", () => {
+  const sections = page.split(/^## /m).map((text) => [text.split("\n")[0], text.split("```sh").length - 1] as const);
+  const listed = Object.entries(runbookBlocks).map(([title, blocks]) => [title, blocks.length]);
+  expect(listed).toEqual(sections.filter(([, blocks]) => blocks > 0));
+});
+
+test("its commands name Services, Deployments and scripts of staging or production", () => {
   const planned = ["staging", "production"]
     .map((stack) => path.join(project, "tests/golden", stack))
     .flatMap((folder) => readdirSync(folder).map((file) => readFileSync(path.join(folder, file), "utf8")))

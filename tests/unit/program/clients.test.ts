@@ -25,7 +25,7 @@ test.each<[object, RegExp]>([
   [reports({ redis: { prefixes: ["a +@all"] } }), /is not a prefix/],
   [reports({ redis: { prefixes: ["*"] } }), /is not a prefix/],
   [reports({ redis, namespace: "analytics" }), /podLabels\["app.kubernetes.io\/name"\] is missing/],
-  [reports({ kafka: { write: ["nx"] } }), /overlaps the data layer's own topics/],
+  [reports({ kafka: { write: ["nx-"] } }), /overlaps the data layer's own topics/],
   [reports({ kafka: { write: ["nx_seller_core.sale."] } }), /overlaps .* nx_seller_core\.sale\.\*.* in full/],
   [reports({ kafka: { read: ["nx-debezium-configs"] } }), /overlaps/],
   [

@@ -98,8 +98,19 @@ const writes = {
   },
 };
 
+/** After a failover, each of the two poolers may refuse its first client (docs/production.md). Any other error counts. */
+async function readRows(refusalsLeft = 2) {
+  try {
+    return (await pool.query("select id from public.acknowledged")).rows.map(({ id }) => id);
+  } catch (error) {
+    if (refusalsLeft === 0 || !error.message.startsWith("server login has been failing")) throw error;
+    await sleep(2000);
+    return readRows(refusalsLeft - 1);
+  }
+}
+
 const reads = {
-  postgresql: async () => (await pool.query("select id from public.acknowledged")).rows.map(({ id }) => id),
+  postgresql: readRows,
   redis: async () => (await Promise.all(sets.map((set) => redis.smembers(set)))).flat(),
   kafka: () => linesOf(execFileSync("kcat", [...consuming(topic), "-e"], { encoding: "utf8", timeout })),
   typesense: () => documentsOf("written"),

@@ -5,6 +5,7 @@ import { eventually } from "../eventually.ts";
 import { kubectl } from "../kubernetes.ts";
 import { tryLaunch } from "../launcher.ts";
 import { configureWriters, type Writers } from "../nodes/writers.ts";
+import { paste, runbookBlock } from "../runbook.ts";
 import { configure, planned, pulumi, takeOverWithEmptyState } from "../stack.ts";
 import { expectToolsToConnect, publishedCa, up } from "./checks.ts";
 
@@ -37,6 +38,14 @@ export function describeRequiredTls(writers: Writers, minutes: number): void {
     await client.start();
     expect(await client.run(["redis", "acl whoami"], { timeout: 60 })).toBe('["reports"]');
     await client.remove();
+  });
+
+  test("the runbook's commands show the mode, the certificates' end and Redis' state", async () => {
+    const follow = (title: string, until?: string) => paste(runbookBlock(title, "Staging", 0, until));
+    expect(await follow("Clear text is refused")).toBe("required");
+    expect(await follow("An unfinished TLS step")).toMatch(/^nx-typesense-0 +required$/m);
+    expect(await follow("An expired certificate", "kubectl get cluster")).toMatch(/20\d\d-\d\d-\d\d/);
+    expect(await follow("Redis refuses writes")).toMatch(/^role:master/m);
   });
 
   test("a state that takes the layer over keeps the CA and the servers' certificates", async () => {

@@ -1,0 +1,3 @@
+import { describeRunbook } from "./support/runbook.ts";
+
+describeRunbook("Staging");

@@ -25,7 +25,7 @@ export const runbookBlocks: Readonly<Record<string, readonly Block[]>> = {
   "First look": [
     {
       // Tables of pods and clusters, and not one line of a check.
-      prints: both(/^nx-redis-0 +\d\/\d +Running/m, /^(NAME .*\n|nx-[\w-]+ {2}.*\n)+$/),
+      prints: both(/^nx-redis-0 +\d\/\d +Running/m, /^([\w-]+ {3}.*\n)+$/),
       except: ["kubectl get kafka", noStrimzi],
     },
   ],
@@ -52,7 +52,7 @@ export const runbookBlocks: Readonly<Record<string, readonly Block[]>> = {
   "An unfinished TLS step": [atRequired],
   "An expired certificate": [
     {
-      prints: { Production: [/"nx-postgresql-server":"\d{4}-/] },
+      prints: { Production: [/"nx-postgresql-ca":"\d{4}-/] },
       except: ["cert-manager", "the embedded cluster has neither cert-manager nor Strimzi"],
     },
   ],

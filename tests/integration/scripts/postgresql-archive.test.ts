@@ -35,7 +35,9 @@ beforeAll(async () => {
   await sql(
     "alter database template1 set default_transaction_read_only = on; alter role all set statement_timeout = '20s'",
   );
-  await archive.administer(`barman-cloud-backup --gzip --immediate-checkpoint ${archive.place}`);
+  // The backup gets rules that admit no drill, like CloudNativePG's. The server does not load them.
+  await archive.administer(`mv primary/pg_hba.conf .; echo "local all all reject" >primary/pg_hba.conf
+    barman-cloud-backup --gzip --immediate-checkpoint ${archive.place}; mv pg_hba.conf primary`);
   segments.push(await write(), await write());
   await archive.administer(`pg_ctl stop --silent --pgdata=primary; touch primary/standby.signal
     ${start("primary", "-c max_connections=300")}; pg_ctl promote --silent --pgdata=primary`);

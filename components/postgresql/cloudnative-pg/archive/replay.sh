@@ -40,6 +40,7 @@ chmod 00700 "$PGDATA"
 echo 'local all postgres trust' >"$FOLDER/pg_hba.conf"
 cat >"$FOLDER/postgresql.conf" <<END
 data_directory = '$PGDATA'
+hba_file = '$FOLDER/pg_hba.conf'
 ident_file = '/dev/null'
 listen_addresses = ''
 unix_socket_directories = '$FOLDER'

@@ -88,7 +88,7 @@ const withSchemas = ({ jsonSchemas }: DebeziumSettings): Record<string, string> 
         [`${part}.converter`, "org.apache.kafka.connect.json.JsonConverter"],
         [`${part}.converter.schemas.enable`, "true"],
       ]),
-  ) as Record<string, string>;
+  );
 
 /**
  * What TLS adds to the connector's configuration. The mode comes with the worker's Secret: on the way to `off`, a new worker must become

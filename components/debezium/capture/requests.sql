@@ -24,7 +24,7 @@ create or replace procedure debezium.send_tables(variadic tables regclass[] defa
 declare
   others constant text := (
     select string_agg(coalesce(given::text, 'null'), ', ')
-      from unnest(coalesce(tables, '{null}')) given where not exists (select from debezium.declared_table where id = given)
+      from unnest(coalesce(tables, array[null::regclass])) given where not exists (select from debezium.declared_table where id = given)
   );
 begin
   if others is not null then

@@ -19,7 +19,7 @@ import { archiveAll, primaryOf, reportOn } from "../support/production/backups.t
 import { drill } from "../support/production/bucket.ts";
 import { primaryPod, sqlIn } from "../support/production/cluster.ts";
 import { declareShop, isEqual, runExample, startShop } from "../support/search.ts";
-import { session } from "../support/session.ts";
+import { forgetSession, session } from "../support/session.ts";
 import { configure, planned } from "../support/stack.ts";
 
 const vault = new ObjectStore(27080);
@@ -131,6 +131,7 @@ test("the cluster and the state are lost, and a new layer is told the way to the
   await launch(["down"]);
   const program = join(checkout, "tests/e2e/support/production/new-cluster.ts");
   await succeed(process.execPath, [program, basename(stateDir), join(checkout, ".state/test/new-cluster")]);
+  forgetSession();
   mergeConfiguration(stringify(config));
   await openRemotes();
   await type(page("second-bucket.md", "Copy back", { TIME: leak }));
@@ -157,10 +158,9 @@ test("the page's steps bring all three stores back", async () => {
 });
 
 test("applications work with their new logins, and search follows", async () => {
-  const { APP_ENV_REDIS_PASSWORD, APP_ENV_TLS_CA } = await secretData(client);
-  expect(
-    [APP_ENV_REDIS_PASSWORD, APP_ENV_TLS_CA].filter((value = "") => Object.values(before.client).includes(value)),
-  ).toEqual([]);
+  const now = await secretData(client);
+  for (const name of ["APP_ENV_CACHE_REDIS_PASSWORD", "APP_ENV_TLS_CA"])
+    expect(now[name]).not.toBe(before.client[name]);
   const reports = new ApplicationPod("reports", "client-rights.mjs", {
     namespace: client.namespace,
     secret: client.name,

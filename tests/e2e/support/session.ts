@@ -20,6 +20,9 @@ export const sessionVariable = "BANA_E2E_SESSION";
 
 const read = new Map<string, Session>();
 
+/** Call this after a test has replaced the cluster. */
+export const forgetSession = (): void => read.clear();
+
 /** The current session. Throws when there is none. */
 export function session(): Session {
   const path = process.env[sessionVariable];

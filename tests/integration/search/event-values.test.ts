@@ -180,11 +180,5 @@ test("in place of an idle hand-made connector, the layer's goes on without a gap
   // The other table of the schema is sent in full.
   await eventually(() => expect(primary.sql("select * from debezium.problems()")).toBe(""), patience);
   expect(events().filter((event) => event.startsWith("r"))).toHaveLength(2);
-  console.info(
-    consumer
-      .output()
-      .match(/^\{"schema".*\}$/gm)
-      ?.map((line) => [line.length, JSON.stringify((JSON.parse(line) as { payload: object }).payload).length]),
-  );
   await consumer.stop();
 }, 900_000);

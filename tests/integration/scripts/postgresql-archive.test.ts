@@ -141,7 +141,7 @@ describe("the check of a recovery", () => {
   /** Recovers as the operator does, to which every failed download is the end of the archive. */
   const recover = () =>
     archive.administer(
-      `barman-cloud-restore ${archive.place} latest recovered; chmod 700 recovered; touch recovered/recovery.signal
+      `barman-cloud-restore ${archive.place} latest recovered; chmod 700 recovered; touch recovered/recovery.signal; cp primary/pg_hba.conf recovered
        echo "restore_command = 'barman-cloud-wal-restore ${archive.place} %f %p || exit 1'" >>recovered/postgresql.conf
        ${start("recovered", "-c archive_mode=off -c hot_standby=off")}; until pg_isready --quiet; do sleep 0.3; done`,
       port,

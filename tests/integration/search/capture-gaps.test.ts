@@ -150,7 +150,7 @@ test("a schema that is dropped and made again is published, and one that takes i
                  drop schema sale cascade; alter schema next rename to sale; update sale.again set id = 2`);
   expect(primary.sql(isCaptured)).toBe("t");
   expect(problems()).toContain("Deletes in the tables (sale.again) may be in no event");
-  asApplication("create table sale.orders (id int primary key)");
+  asApplication("create table sale.orders (id int primary key); create table sale.notes (note text)");
 });
 
 test.each([

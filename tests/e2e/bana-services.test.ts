@@ -23,7 +23,7 @@ async function expectToPrint(examples: readonly (readonly Example[])[]): Promise
 
 beforeAll(async () => {
   await importServiceImage();
-  mergeConfiguration(blocksOf("docs/bana.md", "The services", "yaml").join(""));
+  mergeConfiguration(blocksOf("docs/bana.md", "The services", "yaml")[0] ?? "");
   mergeConfiguration(`
     bana-data-layer:cluster: { clientPorts: authenticated }
     bana-data-layer:kafka: { enforceClientRights: true }

@@ -6,17 +6,22 @@ import { node } from "../program/preflight.ts";
 import { podsIn } from "./invariants.ts";
 import { planOf } from "./plan.ts";
 
-/** The settings of a section of docs/bana.md, by their sections. */
-export function settingsIn(title: string): Record<string, object> {
-  const config = parse(blocksOf("docs/bana.md", title, "yaml").join("")) as Record<string, object>;
-  return Object.fromEntries(
-    Object.entries(config).map(([key, values]) => [key.replace("bana-data-layer:", ""), values]),
-  );
+/** The page's blocks for a stack, merged by their sections. */
+function settingsOf(stack: string): Record<string, object> {
+  const services = blocksOf("docs/bana.md", "The services", "yaml").slice(0, stack === "production" ? 2 : 1);
+  const settings: Record<string, object> = {};
+  for (const block of [...services, ...blocksOf("docs/bana.md", `The ${stack} cluster`, "yaml")]) {
+    for (const [key, values] of Object.entries(parse(block) as Record<string, object>)) {
+      const section = key.replace("bana-data-layer:", "");
+      settings[section] = { ...settings[section], ...values };
+    }
+  }
+  return settings;
 }
 
 export function testCluster(stack: string, pools: readonly string[]): void {
-  test(`the settings for BANA's ${stack} cluster fit its pools, its registry and its Prometheus`, async () => {
-    const { resources } = await planOf(stack, settingsIn(`The ${stack} cluster`));
+  test(`the settings for BANA's services and ${stack} cluster fit its pools, its registry and its Prometheus`, async () => {
+    const { resources } = await planOf(stack, settingsOf(stack));
     const taints = (pool: string) =>
       pool === "system" ? [{ key: "dedicated", value: pool, effect: "NoSchedule" }] : [];
     const nodes = pools.map((pool) => node(pool, { "node.kubernetes.io/pool": pool }, taints(pool)));
@@ -30,5 +35,6 @@ export function testCluster(stack: string, pools: readonly string[]): void {
     expect(all.match(/"(image|imageName)":"(?!registry\.example\.com\/mirror\/)[^"]*/g)).toBeNull();
     expect(resources.filter(({ type }) => type.includes("monitoring.coreos.com"))).toEqual([]);
     expect(all).toContain('"kubernetes.io/metadata.name":"nx-watcher"');
+    expect(all.includes('"name":"SVC-"')).toBe(stack === "production");
   });
 }

@@ -1,4 +1,5 @@
 // A service on IGNIS and Bun. It does each kind of work twice a second, and prints {kind, id} or {kind, error} for each.
+import { stringDeserializers, stringSerializers } from "@platformatic/kafka";
 import {
   BaseApplication,
   BaseDataSource,
@@ -10,13 +11,14 @@ import {
 } from "@venizia/ignis";
 import { RedisClusterHelper } from "@venizia/ignis-helpers";
 import { BullMQHelper } from "@venizia/ignis-helpers/bullmq";
-import { KafkaConsumerHelper, KafkaProducerHelper } from "@venizia/ignis-helpers/kafka";
-import { stringDeserializers, stringSerializers } from "@platformatic/kafka";
 import { drizzle } from "drizzle-orm/node-postgres";
 import { pgSchema, text } from "drizzle-orm/pg-core";
 import { setTimeout } from "node:timers/promises";
 import pg from "pg";
 import { platformaticOptions, postgresqlOptions, redisArguments } from "../store-options.ts";
+
+// It requires @platformatic/kafka, which Bun refuses until that module has been imported.
+const { KafkaConsumerHelper, KafkaProducerHelper } = await import("@venizia/ignis-helpers/kafka");
 
 const { env } = process;
 const print = (kind, id) => console.log(JSON.stringify({ kind, id }));
@@ -83,7 +85,7 @@ const { worker } = new BullMQHelper({
 });
 for (const each of [queue, worker]) each.on("error", printError("job"));
 
-const kafka = { ...platformaticOptions(), clientId: "sale", connectTimeout: 5000 };
+const kafka = { ...platformaticOptions(), clientId: "sale", connectTimeout: 5000, requestTimeout: 30_000 };
 const paid = "nx.seller.payment.success";
 const producer = new KafkaProducerHelper({
   ...kafka,

@@ -38,7 +38,7 @@ export class Service {
   }
 
   async start(): Promise<void> {
-    await this.#pod.start();
+    await this.#pod.start({ APP_ENV_LOGGER_FOLDER_PATH: "/tmp" });
     const log = (line: string) => (this.#log = `${this.#log}\n${line}`.slice(-3000));
     const onLine = (line: string) =>
       line.startsWith('{"kind"') ? this.#lines.push(JSON.parse(line) as never) : log(line);

@@ -42,8 +42,8 @@ With arguments, or with CI set, a tier that cannot run fails.
   -t, --test   only the end-to-end tests that have TEXT in their names: npm test -- e2e pooler --keep -t "password"
   --help       this text
 
-Suites, and what they cover:
-${suites.map(({ name, covers }) => `  ${name.padEnd(22)}${covers.join(", ")}`).join("\n")}
+Suites, their minutes on two cores, and what they cover:
+${suites.map(({ name, minutes = "", covers }) => `  ${name.padEnd(24)}${String(minutes).padStart(2)}  ${covers.join(", ")}`).join("\n")}
 
 Logs are in .state/test/. The exit code is 0 if nothing failed.
 `;

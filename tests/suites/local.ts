@@ -108,6 +108,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-versions",
+    minutes: 19,
     stack: "local",
     startsEmpty: true,
     files: ["newest-images"],
@@ -115,6 +116,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-tls",
+    minutes: 27,
     stack: "local",
     startsEmpty: true,
     files: ["tls-steps"],
@@ -144,6 +146,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-gitlab",
+    minutes: 19,
     stack: "local",
     startsEmpty: true,
     files: ["pipeline"],
@@ -151,6 +154,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "install",
+    minutes: 17,
     stack: "local",
     startsEmpty: true,
     files: ["production/own-configuration", "quickstart", "given-namespaces", "own-cluster"],
@@ -171,6 +175,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "policy-pack",
+    minutes: 11,
     stack: "local",
     startsEmpty: true,
     files: [policyTests, "package"],

@@ -86,6 +86,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-freshness",
+    minutes: 39,
     stack: "local-production",
     startsEmpty: true,
     files: production("last-release", "stalled-flow"),
@@ -112,6 +113,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-certificates",
+    minutes: 46,
     stack: "local-production",
     startsEmpty: true,
     files: production("tls-required"),

@@ -2,6 +2,8 @@ export interface Suite {
   /** For `npm test -- e2e NAME`. It is no part of a file's name, since such a word selects files. */
   readonly name: string;
   readonly stack: "local" | "local-production";
+  /** Its last whole run, on two cores with warm caches. Left out until that is measured. */
+  readonly minutes?: number;
   /** As `npm start -- --nodes`. @default 1 */
   readonly nodes?: number;
   /** Whether the tests start on an empty cluster. Otherwise the stack is up before the first one. @default false */

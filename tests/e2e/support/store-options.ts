@@ -9,8 +9,8 @@ const ofPod: Variables = (name) => process.env[`APP_ENV_${name}`];
 /** An empty CA chooses clear text. */
 const trusting = (env: Variables) => (env("TLS_CA") ? { ca: env("TLS_CA") ?? "" } : undefined);
 
-// For Typesense's clients: `fetch` has no option for a CA.
-if (trusting(ofPod)) tls.setDefaultCACertificates([ofPod("TLS_CA") ?? ""]);
+// For Typesense's clients: Node's `fetch` has no option for a CA. Bun's has one, and Bun lacks this function.
+if (trusting(ofPod) && !("Bun" in globalThis)) tls.setDefaultCACertificates([ofPod("TLS_CA") ?? ""]);
 
 /** For node-pg. */
 export const postgresqlOptions = (mode: "" | "SESSION_" = "", env = ofPod) => ({

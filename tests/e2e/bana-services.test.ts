@@ -50,7 +50,7 @@ describe.each(["off", "required"])("with tls.mode %s", (mode) => {
 
   test("Drizzle's first migration runs in two Jobs at once, and push finds nothing to drop", async () => {
     await expectToPrint([drizzleExamples]);
-    expect(await sql(primary, "select count(*) from drizzle.__drizzle_migrations")).toBe("1");
+    expect(await sql(primary, "select count(*) from drizzle.sale")).toBe("1");
     await sql(
       primary,
       `set role nx_seller_operator; create table public."Category" (id text primary key);

@@ -55,7 +55,16 @@ export class ApplicationPod {
 
   async remove(): Promise<void> {
     const { namespace, name } = this.#pod;
-    await kubectl(["delete", "pod", name, "--namespace", namespace, "--grace-period=0", "--force"]);
+    await kubectl([
+      "delete",
+      "pod",
+      name,
+      "--namespace",
+      namespace,
+      "--grace-period=0",
+      "--force",
+      "--ignore-not-found",
+    ]);
   }
 
   /**

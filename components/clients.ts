@@ -121,7 +121,10 @@ class ClientSecrets extends pulumi.ComponentResource {
         { metadata, type: "Opaque", stringData: merged([caVariable(layer.tls), ...variables]) },
         {
           parent: this,
-          dependsOn: [...layer.serversAtMode, ...(published.includes(client) ? [] : used.flatMap(({ ready }) => ready))],
+          dependsOn: [
+            ...layer.serversAtMode,
+            ...(published.includes(client) ? [] : used.flatMap(({ ready }) => ready)),
+          ],
         },
       );
     }

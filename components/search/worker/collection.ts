@@ -190,7 +190,12 @@ export class Collection {
   }
 
   async #compare(live: Follower | undefined): Promise<Progress> {
-    if (!live || live.generation !== this.#generations.state.live || live.generation.covered || !this.#isComparisonDue()) {
+    if (
+      !live ||
+      live.generation !== this.#generations.state.live ||
+      live.generation.covered ||
+      !this.#isComparisonDue()
+    ) {
       this.#args.comparing.delete(this.#parts.source);
       return "idle";
     }

@@ -183,6 +183,9 @@ export class Follower {
     generation.followedAt = Math.max(generation.followedAt, batch?.heardAt ?? now);
     if (batch?.heartbeatAt === undefined) return;
     // The heartbeat cannot pass a change whose lookups are still open. It never goes back, although Debezium may repeat old events.
-    generation.heartbeatAt = Math.max(generation.heartbeatAt ?? 0, Math.min(batch.heartbeatAt, oldest(generation.lookups)));
+    generation.heartbeatAt = Math.max(
+      generation.heartbeatAt ?? 0,
+      Math.min(batch.heartbeatAt, oldest(generation.lookups)),
+    );
   }
 }

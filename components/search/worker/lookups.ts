@@ -29,7 +29,8 @@ export class Lookups {
     this.#keyPaths = keyPaths;
     // Lookups of a former declaration may name columns that can no longer be read.
     const isDeclared = ({ table, column, yields }: Lookup) =>
-      keyPaths.some(({ via }) => via?.table === table && via.column === column) && this.#watched(table).includes(yields);
+      keyPaths.some(({ via }) => via?.table === table && via.column === column) &&
+      this.#watched(table).includes(yields);
     for (const lookup of open.filter(isDeclared)) this.#open.set(keyOf(lookup), lookup);
   }
 

@@ -120,7 +120,8 @@ export class Worker {
       }
       await coordinator.post(new Map([...runners].map(([name, runner]) => [name, runner.report()])));
       const waiting = [...runners].flatMap(([name, { isWaiting }]) => (isWaiting ? name : []));
-      for (const { collection, request } of await coordinator.takeRequests(waiting)) runners.get(collection)?.ask(request);
+      for (const { collection, request } of await coordinator.takeRequests(waiting))
+        runners.get(collection)?.ask(request);
       this.posted = await coordinator.read();
       this.#lastFailure = "";
     }

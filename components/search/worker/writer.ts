@@ -75,7 +75,8 @@ export class Writer {
 
   #report(read: ReadonlySet<string>, refused: readonly Refused[]): void {
     const generation = this.#generation;
-    for (const { id, reason } of refused) this.#parts.logLine(`${generation.name} refuses ${JSON.stringify(id)}: ${reason}`);
+    for (const { id, reason } of refused)
+      this.#parts.logLine(`${generation.name} refuses ${JSON.stringify(id)}: ${reason}`);
     const short = refused.map(({ id, reason }) => ({ id: id.slice(0, 1000), reason: reason.slice(0, 200) }));
     const all = [...generation.refused.filter(({ id }) => !read.has(id)), ...short];
     generation.refused = all.slice(0, keptRefusals);

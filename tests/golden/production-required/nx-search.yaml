@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    production-offered: 40471345120369c2579b52365d283bf2c34cabe3118ac3baefed693fc66fbd17
-    other: 8d73339c5ced1ddf393285b9e26b3511c866ec3829a3241fc6601d9bccac37fc
+    production-offered: f5f4a29c7982260aeff1e488aa97182f49e0a4e034d0b0296e3d56f98e1b68eb
+    other: ad497c051c2c45c6ff269c6c83be8fed5979ce29a652f9327fb6be63f40eb602
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

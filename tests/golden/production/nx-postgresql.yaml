@@ -166,7 +166,7 @@ ConfigMap nx-persistent/nx-postgresql-archive (not in staging):
     archive.py: components/postgresql/cloudnative-pg/archive/archive.py 1ae3e529d0da
     check_recovery.py: components/postgresql/cloudnative-pg/archive/check_recovery.py 55c0e80ae5e2
     download.py: components/postgresql/cloudnative-pg/archive/download.py b1722f062f85
-    replay.sh: components/postgresql/cloudnative-pg/archive/replay.sh a3c71e9bc4bd
+    replay.sh: components/postgresql/cloudnative-pg/archive/replay.sh 2d362a5b0d6e
     virtual-hosted.ini: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
   kind: ConfigMap
   metadata:

@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    staging-offered: 2c62fc78a61bc63fd69586fb75ef0182cdb714d1254af69017fae5264c93a876
-    other: 829699dd00d529261f3c372a00d976848b8d3f48edd3204162b2e55805fa8820
+    staging-offered: edca0baab4060b6893cd33974dc2c02838f07dd3ae09ef8d609a2c01c67e8112
+    other: bbd0a8adcb3f032eaec561b94f6909347f557e3781036560000be56c2bb80663
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

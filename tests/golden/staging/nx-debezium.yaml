@@ -12,7 +12,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     partitions.sql: components/debezium/capture/partitions.sql 3e689991420b
     problems.sql: components/debezium/capture/problems.sql b96f4616dc07
     replica-identity.sql: components/debezium/capture/replica-identity.sql 0a05987a74fc
-    requests.sql: components/debezium/capture/requests.sql 41b635b26a89
+    requests.sql: components/debezium/capture/requests.sql 56630a715d30
     returned-schemas.sql: components/debezium/capture/returned-schemas.sql 6246385c92f4
     signals.sql: components/debezium/capture/signals.sql c17ed9500ec8
     sql-job.sh: components/store/sql-job.sh e57df7f29995
@@ -358,7 +358,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 8f9893203bed1172e340e48996d06fd8d5ef9d32f77b61fb51566892e2d5aafd
+          checksum/files: 915df473814c3dcc0673a8ae15b8bad80d9f6e9db252c86cc951e751cedd2f9c
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

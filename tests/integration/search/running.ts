@@ -120,7 +120,9 @@ export class RunningSearch {
   async ready(...names: readonly string[]): Promise<void> {
     const coordinator = await Coordinator.open(this.#config, login);
     await soon(async () => {
-      const posted = (await coordinator.read()).filter(({ collection }) => names.length === 0 || names.includes(collection));
+      const posted = (await coordinator.read()).filter(
+        ({ collection }) => names.length === 0 || names.includes(collection),
+      );
       const other = posted.find((each) => each.report?.activity || !statusOf(each, Date.now()).isWell);
       if (other) throw new Error(`${JSON.stringify(other)}\n${this.log.slice(-2000)}`);
     }).finally(() => coordinator.close());

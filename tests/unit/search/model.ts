@@ -23,7 +23,12 @@ export class Model {
     // An hour after the nightly comparison.
     jest.setSystemTime(Date.UTC(2026, 0, 1, 3));
     const { database, log, index, told } = this;
-    this.#parts = { source: this.#slow(database), index: this.#slow(index), log, logLine: (line) => void told.push(line) };
+    this.#parts = {
+      source: this.#slow(database),
+      index: this.#slow(index),
+      log,
+      logLine: (line) => void told.push(line),
+    };
   }
 
   #slow<Store extends object>(store: Store): Store {

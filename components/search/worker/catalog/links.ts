@@ -1,6 +1,13 @@
 /** Compares the lines under `changes` with the tables that a view reads. */
 import { columnsOf, type Link } from "../../../settings/search-links.ts";
-import { isKeyType, type Column, type ColumnName, type Description, type Relation, type KeyPath } from "./description.ts";
+import {
+  isKeyType,
+  type Column,
+  type ColumnName,
+  type Description,
+  type Relation,
+  type KeyPath,
+} from "./description.ts";
 import { joinsOf } from "./joins.ts";
 import { reachOf, type Reach } from "./reach.ts";
 

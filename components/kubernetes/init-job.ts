@@ -9,10 +9,11 @@ export interface InitJobArgs {
   readonly pod: JobPodArgs;
   /** Overall deadline in seconds, retries included. @default 900 */
   readonly deadline?: number;
-  /** Attempts after the first. @default 3 */
+  /**
+   * Attempts after the first. No `podFailurePolicy` may end them sooner: Pulumi's provider goes on waiting for a Job that failed by one.
+   * @default 3
+   */
   readonly retries?: number;
-  /** The exit code after which there is no further attempt. @default none */
-  readonly finalExitCode?: number;
 }
 
 /**
@@ -20,15 +21,12 @@ export interface InitJobArgs {
  * It has no TTL: a refresh would find the deleted Job missing, and the next `up` would run it again.
  */
 export function initJob(name: string, args: InitJobArgs, opts: pulumi.CustomResourceOptions): k8s.batch.v1.Job {
-  const { namespace, pod, deadline = 900, retries = 3, finalExitCode } = args;
-  const final = finalExitCode !== undefined && {
-    podFailurePolicy: { rules: [{ action: "FailJob", onExitCodes: { operator: "In", values: [finalExitCode] } }] },
-  };
+  const { namespace, pod, deadline = 900, retries = 3 } = args;
   return new k8s.batch.v1.Job(
     name,
     {
       metadata: { name, namespace, labels: { ...commonLabels, ...pod.labels } },
-      spec: { backoffLimit: retries, activeDeadlineSeconds: deadline, ...final, template: restrictedJobPod(pod) },
+      spec: { backoffLimit: retries, activeDeadlineSeconds: deadline, template: restrictedJobPod(pod) },
     },
     {
       ...opts,

@@ -22,7 +22,7 @@ import {
 import type { PlannedCluster } from "./clusters.ts";
 import { namespace } from "./names.ts";
 import { checkJob, ownerAnnotation, storeCheckPod } from "./store-check.ts";
-import { finalExitCode, storeAccess } from "./store-pod.ts";
+import { storeAccess } from "./store-pod.ts";
 
 export interface BackupsArgs {
   readonly api: ClusterApi;
@@ -77,7 +77,8 @@ export class Backups extends pulumi.ComponentResource {
     });
     const check = initJob(
       checkJob.name,
-      { namespace, pod, deadline: checkJob.deadline, finalExitCode },
+      // The script repeats what may pass, so a refusal is printed once, and at once.
+      { namespace, pod, deadline: checkJob.deadline, retries: 0 },
       // A layer that was taken over keeps its mark in the store.
       {
         ...own,

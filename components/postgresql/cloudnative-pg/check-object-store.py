@@ -23,8 +23,6 @@ SETTING = os.environ["SETTING"]
 TAKE_OVER = os.environ.get("TAKE_OVER") or None
 # The PostgreSQL clusters that will archive below DIRECTORY, each in a directory of its name.
 CLUSTERS = os.environ.get("CLUSTERS", "").split()
-# The Job is not retried after this exit code.
-FINAL = int(os.environ.get("FINAL", "1"))
 LOGIN = os.environ.get("LOGIN") or None
 CA = os.environ.get("CA") or None
 PLACE = ENDPOINT or "Amazon S3 of region " + os.environ["AWS_DEFAULT_REGION"]
@@ -109,12 +107,10 @@ def refuse_backups(problem: str) -> NoReturn:
     """The directory has backups of another data layer, which is probably lost."""
     path = DIRECTORY.removesuffix("postgresql").strip("/")
     unused = f"{path}-{OWNER}" if path else OWNER
-    print(
+    sys.exit(
         f"{problem}. To get the data back: docs/backups.md, A lost cluster. To begin with empty stores instead, and keep those"
-        f" backups: pulumi config set --path {SETTING} {unused}.",
-        file=sys.stderr,
+        f" backups: pulumi config set --path {SETTING} {unused}."
     )
-    sys.exit(FINAL)
 
 
 def take_possession(client: Any) -> None:
@@ -139,7 +135,7 @@ def take_possession(client: Any) -> None:
 
 
 def main() -> None:
-    settings = config.Config(connect_timeout=5, read_timeout=10, retries={"total_max_attempts": 2})
+    settings = config.Config(connect_timeout=5, read_timeout=10, retries={"total_max_attempts": 5})
     client = boto3.client("s3", endpoint_url=ENDPOINT, verify=CA, config=settings, **login())
     probe = f"{DIRECTORY}/probe"
     try:

@@ -3,13 +3,13 @@ import { settingAt } from "../../settings/commands.ts";
 import type { NodePool, ObjectStoreInUse } from "../../settings/index.ts";
 import type { JobPodArgs } from "../../kubernetes/pod.ts";
 import { storeCheck } from "./endpoints.ts";
-import { finalExitCode, scripts, storeAccess } from "./store-pod.ts";
+import { scripts, storeAccess } from "./store-pod.ts";
 
 /** The Job that writes to the object store before anything depends on it. */
 export const checkJob = {
   name: storeCheck.pods["app.kubernetes.io/name"],
   script: "check-object-store.py",
-  /** Seconds; all attempts of a store that does not answer take two minutes. */
+  /** Seconds; all attempts of a store that does not answer take under a minute. */
   deadline: 300,
 } as const;
 
@@ -50,7 +50,6 @@ export function storeCheckPod({ store, clusters, owner, secret, ...args }: Store
         ...env,
         SETTING: settingAt("objectStore.path"),
         OWNER: { field: `metadata.annotations['${ownerAnnotation}']` },
-        FINAL: String(finalExitCode),
         // The data layer that takes over is new, and so are its clusters.
         ...(takeOver !== undefined && { TAKE_OVER: takeOver, CLUSTERS: clusters.join(" ") }),
         ...(encryption !== "bucket" && { ENCRYPTION: encryption }),

@@ -6,9 +6,6 @@ import { directory, storeEnvironment } from "./backup-store.ts";
 /** Folder of a Job's scripts. */
 export const scripts = "/scripts";
 
-/** After this exit code another attempt would fail alike, so the Job fails at once. */
-export const finalExitCode = 3;
-
 /** What a pod needs to reach PostgreSQL's directory in the object store, as the sidecar of each instance does. */
 export interface StoreAccess extends Required<Pick<InitContainerArgs, "env" | "mounts">> {
   readonly volumes: JobPodArgs["volumes"];

@@ -87,7 +87,7 @@ describe("a drill", () => {
     await eventually(async () => expect(await claims()).toHaveLength(2));
     for (const { metadata } of await claims()) {
       const volumes = globSync(join(session().stateDir, "data/volumes", `*_${metadata.name}`));
-      expect(volumes.map((volume) => readdirSync(volume))).toEqual([[]]);
+      expect(volumes.map((volume) => readdirSync(volume))).toEqual([["lost+found"]]);
     }
   });
 });
@@ -124,6 +124,8 @@ describe("a recovery to latest", () => {
     faults.backup();
     expect(await failure(`${old}-cut`)).toMatch(/nx-postgresql-cut is not ready: Job .* fails: /);
     changeConfiguration((config) => config.deleteIn(setting(`${old}-cut`)));
+    await configure("postgresql.active", old);
+    await pulumi(...update);
   });
 
   test("fails for a missing history file", async () => {

@@ -91,8 +91,8 @@ Job nx-persistent/nx-postgresql-init:
       node.kubernetes.io/pool: default
 Job nx-persistent/nx-postgresql-store-check:
   spec.template.metadata.annotations.checksum/files:
-    production: 94d82b51d60d4b5a7f331b71d6385ed338b35a059ae036d4aee13672d92b0e56
-    other: 83f264ee1df45ec3a6e2c21b8ab5d0e4b0e37870082bbf375989e559d55e1d03
+    production: 6a368027254dffcd249592db0ec02aa699b011be7548a89b1c217070ddfb9a3f
+    other: 08e602ce81718ec257fc5634bddabdc395210832868a75908f713e7e7bb2e5c4
   spec.template.metadata.annotations.checksum/login:
     other: 8563d1c7cd3385328b2983d142374de544215d76e56dfd205f3a3ab5a099b5e1
   spec.template.spec.containers[store-check].env[BUCKET].value:

@@ -164,7 +164,7 @@ ConfigMap nx-persistent/nx-postgresql-archive (not in staging):
   apiVersion: v1
   data:
     archive.py: components/postgresql/cloudnative-pg/archive/archive.py 1ae3e529d0da
-    check_recovery.py: components/postgresql/cloudnative-pg/archive/check_recovery.py 55c0e80ae5e2
+    check_recovery.py: components/postgresql/cloudnative-pg/archive/check_recovery.py 7db85c8d4d4f
     download.py: components/postgresql/cloudnative-pg/archive/download.py b1722f062f85
     replay.sh: components/postgresql/cloudnative-pg/archive/replay.sh 2d362a5b0d6e
     virtual-hosted.ini: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
@@ -239,7 +239,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
 ConfigMap nx-persistent/nx-postgresql-store-check (not in staging):
   apiVersion: v1
   data:
-    check-object-store.py: components/postgresql/cloudnative-pg/check-object-store.py 0e6b262615de
+    check-object-store.py: components/postgresql/cloudnative-pg/check-object-store.py cdccbfab4ea7
     virtual-hosted.ini: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
   kind: ConfigMap
   metadata:
@@ -759,18 +759,11 @@ Job nx-persistent/nx-postgresql-store-check (not in staging):
     namespace: nx-persistent
   spec:
     activeDeadlineSeconds: 300
-    backoffLimit: 3
-    podFailurePolicy:
-      rules:
-        - action: FailJob
-          onExitCodes:
-            operator: In
-            values:
-              - 3
+    backoffLimit: 0
     template:
       metadata:
         annotations:
-          checksum/files: 94d82b51d60d4b5a7f331b71d6385ed338b35a059ae036d4aee13672d92b0e56
+          checksum/files: 6a368027254dffcd249592db0ec02aa699b011be7548a89b1c217070ddfb9a3f
           checksum/owner: id-of-nx-postgresql-backups-owner
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -803,8 +796,6 @@ Job nx-persistent/nx-postgresql-store-check (not in staging):
                 valueFrom:
                   fieldRef:
                     fieldPath: metadata.annotations['checksum/owner']
-              - name: FINAL
-                value: "3"
             image: ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.14.0
             name: store-check
             resources:

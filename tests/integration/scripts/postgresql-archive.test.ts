@@ -148,11 +148,11 @@ describe("the check of a recovery", () => {
     );
   const check = (began = new Date()) =>
     archive.run("python3 scripts/check_recovery.py", {
-      ...{ CLUSTER: "nx-postgresql-b", SOURCE: "nx-postgresql", SETTING: "b", FINAL: "3", BEGAN: began.toISOString() },
+      ...{ CLUSTER: "nx-postgresql-b", SOURCE: "nx-postgresql", SETTING: "b", BEGAN: began.toISOString() },
       ...{ SUPERUSER: "login", PGHOST: archive.folder, PGPORT: String(port) },
     });
   const rows = () => sql("select count(*) from rows", port);
-  const refusal = (reason: string) => ({ code: 3, output: expect.stringMatching(reason) });
+  const refusal = (reason: string) => ({ code: 1, output: expect.stringMatching(reason) });
   afterEach(() => archive.administer("pg_ctl stop --silent --mode=immediate --pgdata=recovered; rm -r recovered"));
 
   test("passes with all rows, but not without WAL to compare them with", async () => {

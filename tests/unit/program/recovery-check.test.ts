@@ -26,7 +26,7 @@ test.each([
   const args = {
     reader: { image: "", resources, env: {}, mounts: {}, volumes: {} },
     live: new Map(cluster ? [[name, cluster]] : []),
-    observed: { Job: [{ metadata: { name: `${name}-check` }, status: { succeeded } }] },
+    observed: { Job: [{ metadata: { name: `${name}-verify` }, status: { succeeded } }] },
     ...{ began: "", superuser: "", pool: { nodeSelector: {}, tolerations: [] }, tls: undefined },
   };
   const jobs = checkRecovery({ ...latest, ...plan }, args, {

@@ -6,9 +6,10 @@ PostgreSQL takes a missing file for the end of the archive, and the operator rep
 
 import os
 import sys
+import time
 from datetime import datetime
 from pathlib import Path
-from typing import NoReturn
+from typing import Any, NoReturn
 
 import psycopg2
 from archive import SEGMENT_BYTES, STORE_ERRORS, Archive, Segment, lsn_text, switch_points, time_text
@@ -18,35 +19,42 @@ SOURCE = os.environ["SOURCE"]
 BEGAN = datetime.fromisoformat(os.environ["BEGAN"]).timestamp()
 # The setting of this recovery.
 SETTING = os.environ["SETTING"]
-# The Job is not retried after this exit code.
-FINAL = int(os.environ["FINAL"])
 
 HISTORY = "select pg_read_file('pg_wal/' || left(pg_walfile_name(pg_current_wal_lsn()), 8) || '.history')"
 
 
-def timeline_ends() -> dict[int, int]:
-    """Where the recovered cluster left each timeline."""
+def connect(retries: int = 3) -> Any:
+    """NetworkPolicies may need a moment to admit a new pod."""
     password = Path(os.environ["SUPERUSER"], "password").read_text()
     options = "-c search_path=pg_catalog,pg_temp"
-    connection = psycopg2.connect(user="postgres", dbname="postgres", password=password, options=options, connect_timeout=10)
-    with connection.cursor() as cursor:
+    try:
+        return psycopg2.connect(user="postgres", dbname="postgres", password=password, options=options, connect_timeout=10)
+    except psycopg2.OperationalError:
+        if retries == 0:
+            raise
+        time.sleep(3)
+        return connect(retries - 1)
+
+
+def timeline_ends() -> dict[int, int]:
+    """Where the recovered cluster left each timeline."""
+    with connect().cursor() as cursor:
         cursor.execute(HISTORY)
         return switch_points(cursor.fetchall()[0][0])
 
 
 def refuse(problem: str, lsn: int) -> NoReturn:
-    print(
+    sys.exit(
         f"PostgreSQL cluster {CLUSTER} {problem}. No application was moved to it. To accept it as it is, without another restore:"
         f" pulumi config rm --path {SETTING}.latest && pulumi config set --path {SETTING}.targetLsn {lsn_text(lsn)}, then update"
         " again. To recover once more: docs/backups.md, An incomplete recovery"
     )
-    sys.exit(FINAL)
 
 
 def main() -> None:
     ends = timeline_ends()
     archive = Archive(SOURCE)
-    newest = max((each for each, time in archive.archived.items() if time < BEGAN), default=None)
+    newest = max((each for each, at in archive.archived.items() if at < BEGAN), default=None)
     if newest is None:
         refuse(f"cannot be checked: the archive of {SOURCE} has no WAL from before the recovery", max(ends.values()))
     if ends.get(newest.timeline, 0) > newest.start:

@@ -12,7 +12,7 @@ import type { PlannedCluster } from "../clusters.ts";
 import { recoveryCheck } from "../endpoints.ts";
 import { namespace, primaryHostOf } from "../names.ts";
 import { mayHaveData, type LiveClusters } from "../state.ts";
-import { finalExitCode, scripts } from "../store-pod.ts";
+import { scripts } from "../store-pod.ts";
 import type { ArchiveReader } from "./reader.ts";
 
 const mark = "bana-data-layer/check-recovery";
@@ -43,7 +43,7 @@ export function checkRecovery(
   opts: pulumi.CustomResourceOptions,
 ): readonly pulumi.Resource[] {
   if (!isChecked(plan, args.live)) return [];
-  const name = `${plan.name}-check`;
+  const name = `${plan.name}-verify`;
   const isNew = !mayHaveData(plan.name, args.live);
   const job = observedObject(args.observed, "Job", name);
   const hasPassed = !isNew && Boolean(job?.status?.succeeded);
@@ -59,7 +59,7 @@ export function checkRecovery(
   }
   // Once passed, it must not run again: the source's archive expires.
   const once = pulumi.mergeOptions(opts, { ignoreChanges: hasPassed ? ["spec"] : [] });
-  return [initJob(name, { namespace, pod: checkPod(plan, args), finalExitCode }, once)];
+  return [initJob(name, { namespace, pod: checkPod(plan, args), retries: 0 }, once)];
 }
 
 function checkPod({ name, recovery }: PlannedCluster, { reader, ...args }: RecoveryCheckArgs): JobPodArgs {
@@ -82,7 +82,6 @@ function checkPod({ name, recovery }: PlannedCluster, { reader, ...args }: Recov
         SOURCE: recovery?.from ?? "",
         BEGAN: { field: "metadata.annotations['checksum/began']" },
         SETTING: settingAt(["postgresql", "recovery", name]),
-        FINAL: String(finalExitCode),
         PGHOST: serviceHost(primaryHostOf(name), namespace),
         SUPERUSER: "/superuser",
       },

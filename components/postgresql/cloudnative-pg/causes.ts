@@ -51,9 +51,10 @@ export function causesOf(api: ClusterApi, cluster: string, pods: readonly PodSta
 
 const timeOf = (time: string | undefined) => new Date(time ?? 0).getTime();
 
-const isFailing = ({ status }: V1Job) => (status?.failed ?? 0) >= FAILURES && (status?.succeeded ?? 0) === 0;
+/** An attempt that is under way may succeed: the store can have been repaired. */
+const isFailing = ({ status }: V1Job) => (status?.failed ?? 0) >= FAILURES && !status?.succeeded && !status?.active;
 
-const isCopying = (job: V1Job) => (job.status?.ready ?? 0) > 0 && !isFailing(job);
+const isCopying = ({ status }: V1Job) => (status?.ready ?? 0) > 0;
 
 /**
  * Whether a server starts and has got further than the last time: one that fails each time does so at the same point. Its startup

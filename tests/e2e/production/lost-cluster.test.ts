@@ -1,7 +1,7 @@
 /** "A lost cluster" of docs/backups.md as printed. The bucket dies with the cluster, so docs/second-bucket.md carries it over. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync, utimesSync } from "node:fs";
 import { basename, delimiter, join } from "node:path";
 import { parse, stringify } from "yaml";
 import { ObjectStore } from "../../integration/scripts/object-store.ts";
@@ -112,15 +112,18 @@ let leak: string;
 
 test("the locked copy keeps its versions from whoever has its key", async () => {
   await type(page("second-bucket.md", "Copy"));
-  const copied = Date.now();
-  await eventually(() => Date.now() > copied + 2000, { interval: 0.5 });
-  leak = new Date(copied + 1000).toISOString();
-  await type([
-    "rclone delete vault:backups/postgresql/nx-postgresql/base",
-    "echo forged | rclone rcat vault:backups/postgresql/owner",
-  ]);
-  const purge = await attempt(...(await shell("rclone backend cleanup-hidden vault:backups")));
+  const copied = new Date();
+  await eventually(() => Date.now() > copied.getTime() + 2000, { interval: 0.5 });
+  leak = new Date(copied.getTime() + 1000).toISOString();
+  const base = "backups/postgresql/nx-postgresql/base";
+  const [sums] = globSync("backups/redis/*/SHA256SUMS", { cwd: vault.path("data") });
+  await type([`rclone delete vault:${base}`, `echo forged | rclone rcat vault:${sums}`]);
+  const purge = await attempt(...(await shell("rclone backend cleanup-hidden vault:backups/redis")));
   expect(purge.stderr).toMatch(/AccessDenied|InvalidRequest|WORM|lock/i);
+
+  // Unlike S3, the gateway dates a former version by its replacement, and a delete marker by the version that it hides.
+  for (const file of globSync(vault.path("versions/**"))) utimesSync(file, copied, copied);
+  for (const file of globSync(vault.path(`data/${base}/*/*`))) utimesSync(file, new Date(), new Date());
 });
 
 test("the cluster and the state are lost, and a new layer is told the way to the data, once", async () => {
@@ -144,10 +147,8 @@ test("the cluster and the state are lost, and a new layer is told the way to the
 
 test("the page's steps bring all three stores back", async () => {
   const { deploy, restore, check } = steps();
-  const began = Date.now();
   expect(await type(deploy)).toContain("backup.info");
   await type(restore);
-  console.info(`From the first command to restored stores: ${Math.round((Date.now() - began) / 1000)} s`);
   const primary = await primaryOf("nx-postgresql-b");
   expect(await sqlIn(primary, products)).toBe(before.rows);
   expect(await connect("redis", "get", "reports:kept")).toContain("in-backup");

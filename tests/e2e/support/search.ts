@@ -51,16 +51,21 @@ export async function declareShop(): Promise<void> {
     config.setIn([...pooler, "defaultPoolSize"], 16);
     config.setIn(["config", section, "resources", "requests", "cpu"], "1m");
   });
-  await Promise.all([up(), pod.start()]);
+  await up();
+  await pod.start();
 }
 
-/** Starts the shop's pod on a stack that has its settings. */
-export const startShop = () => pod.start();
+const runner = new ApplicationPod("shop", "clients-page.mjs");
+
+/** Starts the shop's pod, with the page's files, on a stack that has its settings and tables. */
+export async function startShop(): Promise<void> {
+  await pod.start();
+  await runner.run(["run", JSON.stringify([examplesIn(page).map(({ file, text }) => ({ file, text }))])], patience);
+}
 
 /** Runs the page's files in the shop's pod. Resolves with what they print, and with what the page says they do. */
 export async function runExample(edit = (text: string) => text): Promise<{ printed: unknown; expected: unknown }> {
   const examples = examplesIn(edit(page));
-  const runner = new ApplicationPod("shop", "clients-page.mjs");
   const printed: unknown = JSON.parse(await runner.run(["run", JSON.stringify([examples])], { timeout: 120 }));
   const expected = examples.flatMap(({ file, expected }) =>
     expected ? [[file, { code: 0, stdout: expected, stderr: "" }]] : [],

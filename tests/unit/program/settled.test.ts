@@ -83,7 +83,7 @@ test("a healthy cluster is ready", async () => {
 test("a recovery that fails ends the wait with the error in the Job's log, and says how to correct and undo it", async () => {
   status = { phase: "Setting up primary", conditions: [{ type: "Initialized", status: "True" }] };
   const name = "nx-postgresql-b-1-full-recovery";
-  jobs = [{ metadata: { name }, status: { active: 1, failed: 2 } }];
+  jobs = [{ metadata: { name }, status: { failed: 2 } }];
   pods = [{ metadata: { name: "p" }, spec: { containers: [{ name: "full-recovery" }] }, status: { phase: "Failed" } }];
   log =
     '{"level":"info","msg":"x"}\n{"level":"error","msg":"Error","error":"rpc error: code = Unknown desc = no target backup found"}\n{"level":"in';
@@ -150,7 +150,7 @@ test("a server in a crash loop ends the wait with its last error, although the o
 });
 
 test.each([
-  ["copies a database", () => (jobs = [{ metadata: { name: "join" }, status: { ready: 1, failed: 1 } }])],
+  ["copies a database", () => (jobs = [{ metadata: { name: "join" }, status: { active: 1, ready: 1, failed: 2 } }])],
   [
     "replays WAL",
     () => {

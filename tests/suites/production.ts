@@ -43,6 +43,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-disaster",
+    minutes: 25,
     stack: "local-production",
     startsEmpty: true,
     files: production("lost-cluster"),

@@ -9,7 +9,7 @@ import { scripts, storeAccess } from "./store-pod.ts";
 export const checkJob = {
   name: storeCheck.pods["app.kubernetes.io/name"],
   script: "check-object-store.py",
-  /** Seconds; all attempts of a store that does not answer take under a minute. */
+  /** Seconds; all attempts of a store that does not answer take about a minute. */
   deadline: 300,
 } as const;
 

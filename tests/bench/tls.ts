@@ -3,7 +3,6 @@ import { kubectl } from "../e2e/support/kubernetes.ts";
 import { configure, pulumi } from "../e2e/support/stack.ts";
 import { inTurns, throughput, type Measurement } from "./measure.ts";
 
-const stores = ["postgresql", "redis", "kafka", "kafka in batches", "typesense"] as const;
 const minimumRatio = 0.8;
 
 /** The defaults of kafka-run-class.sh in Apache's image. Ours starts faster without Java's optimizing compiler, which AES-GCM needs. */
@@ -18,13 +17,26 @@ async function stepTo(...modes: readonly string[]): Promise<void> {
   }
 }
 
+/** Lasts until the next update that changes the brokers. */
+async function useApacheOptions(): Promise<void> {
+  const brokers = ["--namespace=nx-broker", "statefulset/nx-kafka"];
+  await kubectl(["set", "env", ...brokers, "--containers=kafka", `KAFKA_JVM_PERFORMANCE_OPTS=${apacheOptions}`]);
+  await kubectl(["rollout", "status", ...brokers]);
+}
+
 async function writesPerSecond(): Promise<Record<string, number>> {
   const pod = new ApplicationPod("load", "load.mjs");
   await pod.start();
   const measure = (store: string) => async () => Number(await pod.run([store], { timeout: 120 }));
-  const measures = Object.fromEntries(stores.map((store) => [store, measure(store)]));
   // The best round counts: servers that have just restarted are slow, and the machine's speed varies between the modes.
-  return inTurns(7, measures, (rates) => Math.max(...rates)).finally(() => pod.remove());
+  const best = (rounds: number, ...stores: readonly string[]) =>
+    inTurns(rounds, Object.fromEntries(stores.map((store) => [store, measure(store)])), (rates) => Math.max(...rates));
+  const others = await best(7, "postgresql", "redis", "typesense");
+  // Kafka comes last and gets more rounds, because Java's compiler keeps the cores busy for minutes.
+  await useApacheOptions();
+  const kafka = await best(12, "kafka", "kafka in batches");
+  await pod.remove();
+  return { ...others, ...kafka };
 }
 
 /** Leaves the settings changed, so it comes last. */
@@ -32,13 +44,10 @@ export async function tls(): Promise<Measurement[]> {
   await configure("cluster.clientPorts", "authenticated");
   await configure("kafka.storage", "10Gi");
   await stepTo("off");
-  const brokers = ["--namespace=nx-broker", "statefulset/nx-kafka"];
-  await kubectl(["set", "env", ...brokers, "--containers=kafka", `KAFKA_JVM_PERFORMANCE_OPTS=${apacheOptions}`]);
-  await kubectl(["rollout", "status", ...brokers]);
   const off = await writesPerSecond();
   await stepTo("offered", "required");
   const required = await writesPerSecond();
-  return stores.map((store) =>
+  return Object.keys(off).map((store) =>
     throughput(
       `${store}, writes of 1 kB at tls.mode required vs. off`,
       required[store] ?? NaN,

@@ -31,6 +31,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-recovery",
+    minutes: 26,
     stack: "local-production",
     files: production("postgresql-recovery"),
     covers: ["components/postgresql/cloudnative-pg", "components/object-store"],

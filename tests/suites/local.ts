@@ -124,6 +124,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-certificates",
+    minutes: 15,
     stack: "local",
     startsEmpty: true,
     files: ["tls-required"],

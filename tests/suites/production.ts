@@ -108,6 +108,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-tls",
+    minutes: 49,
     stack: "local-production",
     startsEmpty: true,
     files: production("tls-steps"),

@@ -36,7 +36,7 @@ export async function planRenewal(
 ): Promise<RenewalPlan> {
   // The servers judge certificates by the cluster's time.
   const time = (await api.time()) ?? Date.now();
-  const caFault = live.ca && invalidity(new X509Certificate(live.ca), time);
+  const caFault = isCertificate(live.ca) && invalidity(new X509Certificate(live.ca), time);
   if (caFault) return newCa(`The CA is ${caFault}`);
   const pairs = await readKeyPairs(found);
   const adopted = pairs[authoritySecret.name] && pairs;
@@ -90,6 +90,16 @@ async function renewalOf(
   return "due";
 }
 
+/** Text that somebody has edited must not stop the update that repairs it. */
+function isCertificate(text: string | undefined): text is string {
+  try {
+    new X509Certificate(text ?? "");
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** A preview that may not read Secrets finds none. */
 async function readKeyPairs(found: Found): Promise<KeyPairs> {
   const secrets = stores.map((store) => ({ name: tlsSecretOf(store), namespace: servers[store].namespace }));
@@ -97,7 +107,7 @@ async function readKeyPairs(found: Found): Promise<KeyPairs> {
     const secret = await found.read({ apiVersion: "v1", kind: "Secret", metadata });
     const data = secret?.["data"] as Readonly<Record<string, string>> | undefined;
     const [key, certificate] = ["tls.key", "tls.crt"].map((file) => atob(data?.[file] ?? ""));
-    return [metadata.name, key && certificate ? { key, certificate } : undefined] as const;
+    return [metadata.name, key && isCertificate(certificate) ? { key, certificate } : undefined] as const;
   });
   return Object.fromEntries(await Promise.all(pairs));
 }

@@ -163,3 +163,14 @@ test("a step warns of a changed image, and has advice for its failure", async ()
   await plan("required", servers("offered"), {}, running("apache/kafka:4.1.0"));
   expect(warnings()).toContain("also replaces apache/kafka:4.1.0");
 });
+
+test("edited text in place of a certificate does not stop the update that repairs it", async () => {
+  const api = clusterWith([
+    ...servers("required"),
+    record(700),
+    configMap("nx-tls-ca", { "ca.crt": "edited" }),
+    secret("nx-postgresql-tls", { key: "edited", certificate: "edited" }),
+  ]);
+  const planned = await planTls(api, api, settingsWith({ mode: "required" }), {});
+  expect(planned.renewal).toBeUndefined();
+});

@@ -2,6 +2,7 @@
 import { ApplicationPod } from "../application-pod.ts";
 import { eventually } from "../eventually.ts";
 import { sql } from "../production/cluster.ts";
+import type { Running } from "../running.ts";
 import { pulumi } from "../stack.ts";
 
 export const stores = ["postgresql", "redis", "kafka", "typesense"] as const;
@@ -40,6 +41,7 @@ export class Writers {
   readonly #arrivals: Arrival[] = [];
   readonly #lastErrors: Record<string, string> = {};
   readonly #sql: typeof sql;
+  #writing: Running | undefined;
 
   /** @param onPrimary runs SQL as superuser. @default that of CloudNativePG */
   constructor(onPrimary = sql) {
@@ -59,7 +61,7 @@ export class Writers {
       create table if not exists public.acknowledged (id bigint primary key);
       create or replace view public.acknowledged_documents as select id, id as number from public.acknowledged`);
     await this.#pod.start(variables);
-    this.#pod.stream(["write"], {
+    this.#writing = this.#pod.stream(["write"], {
       onLine: (line) => {
         const { stream, id, error } = JSON.parse(line) as { stream: Stream; id: number; error?: string };
         if (error === undefined) this.#arrivals.push({ stream, id, at: Date.now() });
@@ -76,8 +78,10 @@ export class Writers {
     await this.start(variables);
   }
 
-  remove(): Promise<void> {
-    return this.#pod.remove();
+  async remove(): Promise<void> {
+    await this.#pod.remove();
+    // The container outlives its deleted pod by a few seconds.
+    await this.#writing?.ended;
   }
 
   /** Waits until several writes that begin from now on have got through in each of these streams. */

@@ -5,15 +5,11 @@ import { missing, none, removeApplication, startApplication, startWriting, writt
 import { get, kubectl, type Named } from "./support/kubernetes.ts";
 import { anotherCluster, tunnelTo } from "./support/other-addresses.ts";
 import { primary, replica, sql } from "./support/postgresql.ts";
+import { expectOneRestart, upgradeFrom } from "./support/release.ts";
 import { session } from "./support/session.ts";
 import { User } from "./support/user.ts";
 
-/** Newest first. A clone needs their history: `git fetch --unshallow`. */
-const releases = ["6c663992", "761942e8", "40dec98", "13e2e95", "f1e2291"] as const;
-const released = process.env["BANA_UPGRADE_FROM"] ?? releases[0];
-if (!releases.some((each) => each === released)) {
-  throw new Error(`BANA_UPGRADE_FROM is "${released}". Set it to one of ${releases.join(", ")}`);
-}
+const released = upgradeFrom("f1e2291");
 
 let user: User;
 
@@ -105,7 +101,7 @@ test(`a data layer of ${released} is updated under a running application, throug
   // The new checkout has a new Pulumi.local.yaml.
   await declareClient();
   await addTunnel();
-  await up("tunnel");
+  await expectOneRestart(() => up("tunnel"));
 
   await written(writing, 20, 120);
   await writing.stop();

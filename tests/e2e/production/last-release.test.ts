@@ -1,4 +1,4 @@
-/** A layer of release 0.4.0 comes over by one plain `pulumi up`, from Debezium 3.0 to 3.7, while clients write to every store. */
+/** A layer of the last release comes over by one plain `pulumi up`, from Debezium 3.0 to 3.7, while clients write to every store. */
 import { cloudNativePgPostgresql } from "../../../tools/local/images/cloudnative-pg.ts";
 import { debezium, newerDebezium } from "../../../tools/local/images/debezium.ts";
 import { tagImage } from "../../../tools/local/node/images.ts";
@@ -11,7 +11,7 @@ import { launch } from "../support/launcher.ts";
 import { allReady } from "../support/nodes/placement.ts";
 import { configureWriters, Writers } from "../support/nodes/writers.ts";
 import { serverPods } from "../support/production/cluster.ts";
-import { deployRelease } from "../support/release.ts";
+import { deployRelease, expectOneRestart, upgradeFrom } from "../support/release.ts";
 import { session } from "../support/session.ts";
 import { configure, planned, pulumi, unset } from "../support/stack.ts";
 
@@ -21,19 +21,20 @@ const client = new ApplicationPod("reports", "client-rights.mjs", {
   secret: "nx-client-reports",
 });
 const setting = "images.cloudNativePgPostgresql";
-/** The defaults of the two releases. */
+/** The default of 0.4.0, which its layers keep running, and the current one. */
 const former = "ghcr.io/cloudnative-pg/postgresql:17.11-standard-trixie";
 const newest = "ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie";
 const images = async () => (await serverPods()).map(({ spec }) => spec.containers[0]?.image);
 
 beforeAll(async () => {
   await tagImage(pidOf(readSpec(session().stateDir)), cloudNativePgPostgresql.reference, former, newest);
-  await unset(setting);
+  await configure(setting, former);
   await configureWriters();
   await configure("postgresql.maxConnections", "150");
   await configure("clients.reports.postgresql.read[0]", "public");
   await configure("images.debezium", debezium.reference);
-  await deployRelease("761942e8");
+  await deployRelease(upgradeFrom("761942e8"));
+  await unset(setting);
   await configure("images.debezium", newerDebezium.reference);
   await client.start();
   await writers.start();
@@ -42,7 +43,9 @@ beforeAll(async () => {
 afterAll(() => Promise.all([writers.remove(), client.remove()]));
 
 test("one update brings it over, and a second preview shows no change", async () => {
-  expect(await pulumi("up", "--yes", "--suppress-outputs")).toContain(`${setting} ${newest}`);
+  await expectOneRestart(async () => {
+    expect(await pulumi("up", "--yes", "--suppress-outputs")).toContain(`${setting} ${newest}`);
+  });
   expect(await images()).toEqual([former, former, former]);
   expect(await workerGet("/connector-plugins")).toContain('"version":"3.7.');
   expect(await planned()).toEqual([]);

@@ -2,8 +2,22 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { succeed } from "./command.ts";
+import { type KubernetesObject, list } from "./kubernetes.ts";
+import { workloadPods } from "./nodes/placement.ts";
 import { session } from "./session.ts";
 import { pulumiCommand } from "./stack.ts";
+
+/** Newest first. A clone needs their history: `git fetch --unshallow`. */
+const releases = ["6c663992", "761942e8", "40dec98", "13e2e95", "f1e2291"] as const;
+
+/** The release that an upgrade starts from: the newest, or that of `BANA_UPGRADE_FROM`, back to `oldest`. */
+export function upgradeFrom(oldest: (typeof releases)[number]): string {
+  const known: readonly string[] = releases.slice(0, releases.indexOf(oldest) + 1);
+  const release = process.env["BANA_UPGRADE_FROM"] ?? releases[0];
+  if (!known.includes(release))
+    throw new Error(`BANA_UPGRADE_FROM is "${release}". Set it to one of ${known.join(", ")}`);
+  return release;
+}
 
 /** Deploys the tests' stack with the program of a released commit. */
 export async function deployRelease(commit: string): Promise<void> {
@@ -16,4 +30,26 @@ export async function deployRelease(commit: string): Promise<void> {
   } finally {
     rmSync(cwd, { recursive: true });
   }
+}
+
+/** The pods that the scheduler has placed in the last hour, also those that are gone. */
+async function scheduledPods() {
+  type Event = KubernetesObject & { readonly reason: string; readonly involvedObject: { name: string; uid: string } };
+  return (await list<Event>("events"))
+    .filter(({ reason }) => reason === "Scheduled")
+    .map((each) => each.involvedObject);
+}
+
+/** A pod keeps its name across restarts, unless it belongs to a Deployment: then its Deployment's name stands for it. */
+const serverOf = (pod: string): string => pod.replace(/-[a-z0-9]{6,10}-[a-z0-9]{5}$/, "");
+
+/** Runs an update that restarts servers, and checks that it restarts none of them twice. */
+export async function expectOneRestart(update: () => Promise<unknown>): Promise<void> {
+  const servers = (await workloadPods()).map(({ metadata }) => serverOf(metadata.name));
+  const earlier = new Set((await scheduledPods()).map(({ uid }) => uid));
+  await update();
+  const started = (await scheduledPods()).filter(({ uid }) => !earlier.has(uid)).map(({ name }) => serverOf(name));
+  const count = (names: readonly string[], server: string) => names.filter((name) => name === server).length;
+  expect(started).toContain("nx-redis-0");
+  expect(servers.filter((server) => count(started, server) > count(servers, server))).toEqual([]);
 }

@@ -95,6 +95,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-settings",
+    minutes: 18,
     stack: "local",
     files: ["client-rights", "server-parameters"],
     covers: [...ofClients, ...ofParameters],

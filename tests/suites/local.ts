@@ -117,7 +117,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-tls",
-    minutes: 27,
+    minutes: 29,
     stack: "local",
     startsEmpty: true,
     files: ["tls-steps"],

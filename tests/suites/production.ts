@@ -116,7 +116,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-certificates",
-    minutes: 46,
+    minutes: 34,
     stack: "local-production",
     startsEmpty: true,
     files: production("tls-required"),

@@ -3,6 +3,7 @@ import { ofClients, ofParameters, ofTls, policyTests, type Suite } from "./suite
 export const localSuites: readonly Suite[] = [
   {
     name: "core",
+    minutes: 22,
     stack: "local",
     files: [
       "provision",
@@ -35,6 +36,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-postgresql",
+    minutes: 10,
     stack: "local",
     files: ["postgresql-failures", "postgresql-lost-server", "postgresql-pooler", "postgresql-promotion"],
     covers: [
@@ -46,18 +48,21 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-cdc",
+    minutes: 14,
     stack: "local",
     files: ["cdc-health", "cdc-events", "cdc-failures"],
     covers: ["components/debezium", "docs/events.md"],
   },
   {
     name: "local-gaps",
+    minutes: 40,
     stack: "local",
     files: ["cdc-completeness"],
     covers: ["components/debezium", "docs/events.md"],
   },
   {
     name: "local-clients",
+    minutes: 12,
     stack: "local",
     files: ["ci", "clients-page", "connect", "read-only", "recipes", "userland", "kafka"],
     covers: [
@@ -71,6 +76,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-search",
+    minutes: 17,
     stack: "local",
     files: ["search", "monitoring", "runbook"],
     covers: [
@@ -83,12 +89,14 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-volumes",
+    minutes: 13,
     stack: "local",
     files: ["lost-volumes", "storage", "power-loss", "redis-replicas", "typesense-nodes"],
     covers: ["components/redis", "components/typesense", "components/kubernetes/volume-claims.ts", "tools/local"],
   },
   {
     name: "local-updates",
+    minutes: 17,
     stack: "local",
     files: ["interrupted-up", "refused-pods", "wrong-image"],
     covers: ["components/kubernetes", "components/update", "components/workarounds", "tools/launcher/pulumi"],
@@ -109,7 +117,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-versions",
-    minutes: 19,
+    minutes: 13,
     stack: "local",
     startsEmpty: true,
     files: ["newest-images"],

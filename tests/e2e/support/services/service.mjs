@@ -15,6 +15,7 @@ import { drizzle } from "drizzle-orm/node-postgres";
 import { pgSchema, text } from "drizzle-orm/pg-core";
 import { setTimeout } from "node:timers/promises";
 import pg from "pg";
+import { releaseLostConnections } from "/tmp/application/drizzle/release-lost.mjs";
 import { platformaticOptions, postgresqlOptions, redisArguments } from "../store-options.ts";
 
 // It requires @platformatic/kafka, which Bun refuses until that module has been imported.
@@ -30,11 +31,13 @@ class Receipt extends BaseEntity {
 }
 class Postgres extends BaseDataSource {
   constructor() {
-    super({ name: "Postgres", config: { ...postgresqlOptions(), connectionTimeoutMillis: 10_000 } });
+    // With one connection, the first one that is not released stops all transactions.
+    super({ name: "Postgres", config: { ...postgresqlOptions(), max: 1, connectionTimeoutMillis: 10_000 } });
   }
   configure() {
     this.pool = new pg.Pool(this.settings).on("error", printError("pool"));
     this.pool.on("connect", (client) => client.on("error", printError("pool")));
+    releaseLostConnections(this.pool);
     this.connector = drizzle({ client: this.pool, schema: this.getSchema() });
   }
 }

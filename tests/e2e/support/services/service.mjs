@@ -97,6 +97,7 @@ const producer = new KafkaProducerHelper({
   compression: "lz4",
 });
 
+const close = async (consumer) => consumer.close(true);
 /** The loop of docs/clients.md. One of the tables stays empty. */
 async function consume() {
   const topics = [paid, "nx.seller.sale.Receipt", "nx.seller.public.Category"];
@@ -117,7 +118,7 @@ async function consume() {
     } catch (error) {
       printError("consumer")(error);
     }
-    await consumer.close(true).catch(printError("consumer"));
+    close(consumer).catch(printError("consumer"));
   }
 }
 void consume();

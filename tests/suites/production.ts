@@ -5,6 +5,7 @@ const production = (...files: readonly string[]) => files.map((file) => `product
 export const productionSuites: readonly Suite[] = [
   {
     name: "production-install",
+    minutes: 18,
     stack: "local-production",
     files: production(
       "provision",
@@ -19,6 +20,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-takeover",
+    minutes: 17,
     stack: "local-production",
     files: production("ownership"),
     covers: ["components/ownership", "docs/existing-layer.md"],
@@ -38,6 +40,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-drill",
+    minutes: 32,
     stack: "local-production",
     files: production("damaged-archive"),
     covers: ["components/postgresql/cloudnative-pg/archive", "tools/launcher/backups", "docs/drill.md"],
@@ -52,6 +55,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-failover",
+    minutes: 19,
     stack: "local-production",
     files: production(
       "postgresql-rotation",
@@ -64,6 +68,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-gaps",
+    minutes: 45,
     stack: "local-production",
     files: production("cdc-completeness"),
     covers: ["components/debezium", "docs/events.md"],

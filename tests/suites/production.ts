@@ -87,6 +87,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-search",
+    minutes: 29,
     stack: "local-production",
     files: production("search", "monitoring", "runbook"),
     covers: ["components/search", "components/monitoring", "tools/local/monitoring", "docs/on-call.md"],

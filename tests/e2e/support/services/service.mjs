@@ -15,6 +15,7 @@ import { drizzle } from "drizzle-orm/node-postgres";
 import { pgSchema, text } from "drizzle-orm/pg-core";
 import { setTimeout } from "node:timers/promises";
 import pg from "pg";
+import "/tmp/application/absent-broker.mjs";
 import { releaseLostConnections } from "/tmp/application/drizzle/release-lost.mjs";
 import { platformaticOptions, postgresqlOptions, redisArguments } from "../store-options.ts";
 
@@ -97,7 +98,6 @@ const producer = new KafkaProducerHelper({
   compression: "lz4",
 });
 
-const close = async (consumer) => consumer.close(true);
 /** The loop of docs/clients.md. One of the tables stays empty. */
 async function consume() {
   const topics = [paid, "nx.seller.sale.Receipt", "nx.seller.public.Category"];
@@ -118,7 +118,7 @@ async function consume() {
     } catch (error) {
       printError("consumer")(error);
     }
-    close(consumer).catch(printError("consumer"));
+    consumer.close(true).catch(printError("consumer"));
   }
 }
 void consume();

@@ -6,7 +6,7 @@ import { readSpec } from "../../../../tools/local/node/spec.ts";
 import { importImages } from "../../../../tools/local/startup.ts";
 import { pidOf } from "../../../../tools/local/workers.ts";
 import { ApplicationPod } from "../application-pod.ts";
-import { drizzleExamples } from "../clients-page.ts";
+import { drizzleExamples, sections } from "../clients-page.ts";
 import { eventually } from "../eventually.ts";
 import { session } from "../session.ts";
 
@@ -40,7 +40,7 @@ export class Service {
 
   async start(): Promise<void> {
     await this.#pod.start({ APP_ENV_LOGGER_FOLDER_PATH: "/tmp" });
-    const modules = drizzleExamples.filter(({ expected }) => expected === undefined);
+    const modules = [...drizzleExamples, ...sections.flat()].filter(({ expected }) => expected === undefined);
     await bunPod(`sale-${this.#number}`, "clients-page.mjs").run(["run", JSON.stringify([modules])], { timeout: 60 });
     const log = (line: string) => (this.#log = `${this.#log}\n${line}`.slice(-3000));
     const onLine = (line: string) =>

@@ -1,16 +1,34 @@
 #!/bin/sh
-# Check of `npm run status`, in a pooler's container: prints each problem on a line, with the command that fixes it, and
-# exits 1 if there is any. The container's environment has the admin console's address.
+# Check of `npm run status`, in a pooler's container: prints its problem on a line, with the command that fixes it, and exits 1 if
+# there is one. The container's environment has the admin console's address, and /credentials has the application's Secret.
 set -eu
 
-if ! state=$(psql --no-psqlrc --quiet --tuples-only --no-align --expanded --command='show state' 2>&1 &&
-  psql --no-psqlrc --quiet --tuples-only --no-align --expanded --command='show databases' 2>&1); then
-  echo "the admin console does not answer: $(printf '%s' "$state" | tr '\n' ' ')"
+problem() {
+  echo "$*" | tr -s '\n ' ' ' | sed 's/ $/\n/'
   exit 1
-fi
+}
+
+pod=$(cat /etc/hostname)
+state=$(psql --no-psqlrc --quiet --tuples-only --no-align --expanded --command='show state' 2>&1 &&
+  psql --no-psqlrc --quiet --tuples-only --no-align --expanded --command='show databases' 2>&1) ||
+  problem "the admin console does not answer: $state"
 # PAUSE without a database is a state of the pooler, with one of the database.
 if printf '%s\n' "$state" | grep -A 1 -x 'key|paused' | grep -qx 'value|yes' || printf '%s\n' "$state" | grep -qx 'paused|1'; then
-  pod=$(cat /etc/hostname)
-  echo "the pooler $pod is paused. Resume it: kubectl exec --namespace nx-persistent $pod --container pgbouncer -- psql --command=resume"
-  exit 1
+  problem "the pooler $pod is paused. Resume it: kubectl exec --namespace nx-persistent $pod --container pgbouncer -- psql --command=resume"
 fi
+
+role=$(cat /credentials/username)
+error=$(PGPASSWORD=$(cat /credentials/password) timeout 10 psql --no-psqlrc --host=127.0.0.1 --username="$role" \
+  --dbname=nx_seller_core --output=/dev/null --command='select 1' 2>&1) && exit
+case $error in
+  # The operator sets the password only when the Secret has a new version, and the kubelet updates a mounted Secret with a delay.
+  *'authentication failed'*)
+    problem "PostgreSQL refuses the login of $role with the password of its Secret. Unless the role is locked out, or the password" \
+      "was rotated in the last two minutes, have it set again: kubectl annotate secret --namespace nx-persistent" \
+      "nx-postgresql-app-secret --overwrite bana.data/reloaded=$(date +%s)"
+    ;;
+  *)
+    problem "$role gets no answer through the pooler $pod (${error:-waited 10 s}). Unless PostgreSQL is down, see" \
+      '"Too many connections" in docs/on-call.md'
+    ;;
+esac

@@ -23,6 +23,8 @@ export interface PoolerArgs {
   readonly transport: PostgresqlTransport;
   /** ConfigMap with the scripts. */
   readonly scripts: string;
+  /** The check logs in with this Secret. */
+  readonly login: string;
 }
 
 type Sized = Pick<PoolerArgs, "poolMode" | "settings" | "rolePools">;
@@ -116,10 +118,16 @@ export function poolerSpec(args: PoolerArgs): PoolerSpec {
             livenessProbe: { tcpSocket, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
             // The endpoint leaves the Service first, so that no new client arrives.
             lifecycle: { preStop: { sleep: { seconds: 5 } } },
-            volumeMounts: [{ name: "scripts", mountPath: scripts, readOnly: true }],
+            volumeMounts: [
+              { name: "scripts", mountPath: scripts, readOnly: true },
+              { name: "login", mountPath: "/credentials", readOnly: true },
+            ],
           },
         ],
-        volumes: [{ name: "scripts", configMap: { name: args.scripts } }],
+        volumes: [
+          { name: "scripts", configMap: { name: args.scripts } },
+          { name: "login", secret: { secretName: args.login } },
+        ],
       },
     },
   };

@@ -213,6 +213,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       image: image("cloudNativePgPooler"),
       pool: pools.stateful,
       transport: this.transport,
+      login: this.app.secretName,
     };
     const made = operatorObject<PoolerSpec>("Pooler", name, poolerSpec({ ...common, scripts: scriptsName }), {
       parent: this,

@@ -1,6 +1,7 @@
 # Prints the problems of the cluster; exits 1 if there is any. Variables: masters, replicas (of each master).
 # Input:   resolves HOST IP            every declared node; without IP if its name does not resolve
 #          runs HOST ZONE/MACHINE      where it runs; without ZONE if that is not known
+#          writes HOST REPLY           what a master answers to a write
 #          info FIELD VALUE            of CLUSTER INFO
 #          view LINE-OF-CLUSTER-NODES
 
@@ -12,6 +13,8 @@ $1 == "runs" && $3 != "" {
   if (!(zone in zones)) { zones[zone]; in_zones++ }
   if (!($3 in machines)) { machines[$3]; on_machines++ }
 }
+
+$1 == "writes" && $3 ~ /^(OOM|MISCONF|NOREPLICAS)$/ { refusal[$2] = $3 }
 
 $1 == "info" { info[$2] = $3 }
 
@@ -53,6 +56,9 @@ END {
     if (!problems && replicas > 0) find_neighbours()
     if (!problems && on_machines >= 3) for (id in name) find_crowded_shard(id)
     if (!problems && moving) problem("slots are being moved between nodes. " FIX)
+  }
+  for (i = 1; i <= count; i++) if (hosts[i] in refusal) {
+    problem(short(hosts[i]) " refuses writes with " refusal[hosts[i]] ". See \"Redis refuses writes\" in docs/on-call.md")
   }
   exit (problems > 0)
 }

@@ -5,7 +5,11 @@ set -eu
 
 scripts=$(dirname "$0")
 
-# Prints `resolves HOST IP` for every declared node, and `runs HOST ZONE/MACHINE` for those that answer.
+# Redis refuses a script with this first line whenever it would refuse a write.
+like_a_write='#!lua
+return 1'
+
+# Prints `resolves HOST IP` for every declared node, `runs HOST ZONE/MACHINE` for those that answer, and `writes HOST REPLY` for masters.
 resolved() {
   # shellcheck disable=SC2013 # words of a line
   for host in $(cat "$scripts/hosts"); do
@@ -14,6 +18,9 @@ resolved() {
       echo "resolves $host $ip"
       # syslog-ident holds the machine's name, see pods.ts.
       [ -z "$ip" ] || echo "runs $host $(myself -h "$ip" config get syslog-ident 2>/dev/null | tail -n 1)"
+      if [ -n "$ip" ] && echo "$view" | grep -q " $ip:[^ ]* \(myself,\)\?master "; then
+        echo "writes $host $(myself -h "$ip" eval "$like_a_write" 0 2>/dev/null | head -n 1)"
+      fi
     } &
   done
   wait

@@ -2,6 +2,8 @@ import { database } from "../../../components/postgresql/cloudnative-pg/endpoint
 import { type ChangeEvent, removeApplication, type Running, start, startApplication } from "../support/cdc.ts";
 import { removeClients, startClients } from "../support/clients.ts";
 import { eventually } from "../support/eventually.ts";
+import { tryLaunch } from "../support/launcher.ts";
+import { paste } from "../support/runbook.ts";
 import { hosts, type Login, passwordOf, query, tryQuery } from "../support/postgresql.ts";
 import { configure, pulumi } from "../support/stack.ts";
 import { clientImage, serverPods, sql } from "../support/production/cluster.ts";
@@ -75,6 +77,17 @@ describe("rotating the passwords of all roles in one update", () => {
 
   test("keeps a role that somebody has granted to the application's login", async () => {
     expect(await sql(`select pg_has_role('${user}', 'pg_monitor', 'member')`)).toBe("t");
+  });
+
+  test("status reports a password that was changed by hand, and its fix works", async () => {
+    const isRefused = async () => (await tryLaunch(["status"])).stdout.includes("refuses the login");
+    await eventually(async () => expect(await isRefused()).toBe(false), { timeout: 180 });
+    await sql(`alter role ${user} password 'changed by hand'`);
+    const { code, stdout } = await tryLaunch(["status"]);
+    expect(code).toBe(1);
+    await paste(/kubectl annotate secret .*/.exec(stdout)?.[0] ?? "false");
+    await eventually(async () => query(client, await operator(hosts.pgbouncer), "select 1"));
+    expect(await isRefused()).toBe(false);
   });
 
   test("restarts no server", async () => {

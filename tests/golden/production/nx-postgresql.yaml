@@ -229,7 +229,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.archive-problems.sql:
     other: components/postgresql/cloudnative-pg/archive-problems.sql 43790c327523
   data.check-pooler.sh:
-    other: components/postgresql/cloudnative-pg/check-pooler.sh 274cb9acd5e9
+    other: components/postgresql/cloudnative-pg/check-pooler.sh 40f3844698ee
   data.started.sh:
     other: components/postgresql/cloudnative-pg/started.sh dc5c977b9858
   data.virtual-hosted.ini:
@@ -1019,6 +1019,9 @@ Pooler nx-persistent/nx-postgresql-pooler (not in staging):
               - mountPath: /scripts
                 name: scripts
                 readOnly: true
+              - mountPath: /credentials
+                name: login
+                readOnly: true
         dnsConfig:
           options:
             - name: ndots
@@ -1053,6 +1056,9 @@ Pooler nx-persistent/nx-postgresql-pooler (not in staging):
           - configMap:
               name: nx-postgresql-scripts
             name: scripts
+          - name: login
+            secret:
+              secretName: nx-postgresql-app-secret
     type: rw
 Pooler nx-persistent/nx-postgresql-pooler-session (not in staging):
   apiVersion: postgresql.cnpg.io/v1
@@ -1134,6 +1140,9 @@ Pooler nx-persistent/nx-postgresql-pooler-session (not in staging):
               - mountPath: /scripts
                 name: scripts
                 readOnly: true
+              - mountPath: /credentials
+                name: login
+                readOnly: true
         dnsConfig:
           options:
             - name: ndots
@@ -1168,6 +1177,9 @@ Pooler nx-persistent/nx-postgresql-pooler-session (not in staging):
           - configMap:
               name: nx-postgresql-scripts
             name: scripts
+          - name: login
+            secret:
+              secretName: nx-postgresql-app-secret
     type: rw
 RandomId nx-postgresql-backups-owner (not in staging):
   byteLength: 8

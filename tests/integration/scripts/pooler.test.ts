@@ -53,7 +53,7 @@ const onStatefulSets = (settings: Settings) =>
 
 /** As the operator writes it, but for the login with which it looks up roles. */
 function onOperator(settings: Settings, poolMode: "transaction" | "session"): string {
-  const unused = { name: "", cluster: "", image: "", scripts: "", pool: settings.nodePools.stateful };
+  const unused = { name: "", cluster: "", image: "", scripts: "", login: "", pool: settings.nodePools.stateful };
   const { parameters } = poolerSpec({
     ...unused,
     poolMode,

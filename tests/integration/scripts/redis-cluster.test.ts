@@ -188,6 +188,18 @@ describe("three masters, one of them with a replica", () => {
     await eventually(async () => (await served()) === count, often);
   });
 
+  test.each([
+    ["OOM", "maxmemory", "1"],
+    ["NOREPLICAS", "min-replicas-to-write", "5"],
+  ])("the check names a master that refuses writes with %s", async (error, parameter, value) => {
+    const refusals = async () => (await nodes.script(1, "check.sh")).output.match(/^\S+ refuses writes with \w+/gm);
+    const [, former = ""] = (await nodes.cli(2, "config", "get", parameter)).split("\n");
+    await nodes.cli(2, "config", "set", parameter, value);
+    expect(await refusals()).toEqual([`nx-redis-2 refuses writes with ${error}`]);
+    await nodes.cli(2, "config", "set", parameter, former);
+    expect(await refusals()).toBeNull();
+  });
+
   test("the check does not take a node that does not answer for lost volumes", async () => {
     await nodes.signal(3, "SIGKILL");
     const output = expect.stringMatching(/^nx-redis-3 does not tell the state.*Connection refused.*\n$/);

@@ -11,7 +11,7 @@ const application = "nx_seller_operator";
 
 /** Scripts that run psql with PostgreSQL's default search path, and why. */
 const exceptions = {
-  "components/postgresql/cloudnative-pg/check-pooler.sh": "the pooler's admin console, which has no SQL",
+  "components/postgresql/cloudnative-pg/check-pooler.sh": "the pooler's admin console, and `select 1` looks up no name",
   "components/postgresql/statefulset/pooler/login.sh": "PgBouncer refuses the option, and `select 1` looks up no name",
   "components/settings/images.ts": "a description, which names the program",
   "tools/launcher/connect/pgbouncer.sh": "the pooler's admin console, which has no SQL",

@@ -76,7 +76,7 @@ test("poolers in session mode keep a server connection for each client, up to th
   const { pgbouncer, nodePools } = settings();
   const common = { name: "p", cluster: "c", settings: pgbouncer, image: "i:1", pool: nodePools.stateful, scripts: "s" };
   const parametersIn = (poolMode: "transaction" | "session") =>
-    poolerSpec({ ...common, poolMode, transport: postgresqlTransport(undefined) }).pgbouncer.parameters;
+    poolerSpec({ ...common, login: "l", poolMode, transport: postgresqlTransport(undefined) }).pgbouncer.parameters;
   expect(parametersIn("session")).toMatchObject({ default_pool_size: "10", max_db_connections: "10" });
   expect(parametersIn("transaction")).toMatchObject({ default_pool_size: "20", max_user_connections: "30" });
 });

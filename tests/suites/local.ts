@@ -110,6 +110,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-services",
+    minutes: 22,
     stack: "local",
     startsEmpty: true,
     files: ["bana-services"],

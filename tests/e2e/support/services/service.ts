@@ -8,6 +8,7 @@ import { pidOf } from "../../../../tools/local/workers.ts";
 import { ApplicationPod } from "../application-pod.ts";
 import { drizzleExamples, sections } from "../clients-page.ts";
 import { eventually } from "../eventually.ts";
+import type { Running } from "../running.ts";
 import { session } from "../session.ts";
 
 export async function importServiceImage(): Promise<void> {
@@ -32,6 +33,7 @@ export class Service {
   readonly #pod: ApplicationPod;
   readonly #lines: { readonly kind: string; readonly id?: string; readonly error?: string }[] = [];
   #log = "";
+  #running?: Running;
 
   constructor(number: number) {
     this.#number = String(number);
@@ -45,10 +47,11 @@ export class Service {
     const log = (line: string) => (this.#log = `${this.#log}\n${line}`.slice(-3000));
     const onLine = (line: string) =>
       line.startsWith('{"kind"') ? this.#lines.push(JSON.parse(line) as never) : log(line);
-    this.#pod.stream([this.#number], { onLine, onErrorLine: log });
+    this.#running = this.#pod.stream([this.#number], { onLine, onErrorLine: log });
   }
 
   remove(): Promise<void> {
+    this.#running?.disconnect();
     return this.#pod.remove();
   }
 

@@ -75,6 +75,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-redis",
+    minutes: 37,
     stack: "local-production",
     files: [...production("redis-backup", "redis", "silent-loss"), "round-trip"],
     covers: ["components/redis", "components/object-store", "tools/launcher/restore", "docs/clients.md"],

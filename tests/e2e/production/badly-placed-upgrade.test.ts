@@ -6,7 +6,7 @@ import { letVolumesMove } from "../support/nodes/nodes.ts";
 import { allReady, redundant, sharingNodes, workloadPods } from "../support/nodes/placement.ts";
 import { configureWriters, Writers } from "../support/nodes/writers.ts";
 import { deployRelease } from "../support/release.ts";
-import { planned, pulumi } from "../support/stack.ts";
+import { planned, pulumi, unset } from "../support/stack.ts";
 
 const up = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
 const writers = new Writers();
@@ -25,6 +25,7 @@ async function uncordonLate(): Promise<void> {
 
 beforeAll(async () => {
   await configureWriters();
+  await unset("postgresql.backup.drill");
   await kubectl(["cordon", "worker-3"]);
   await Promise.all([deployRelease("40dec98"), uncordonLate()]);
   await writers.start();

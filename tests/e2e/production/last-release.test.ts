@@ -33,7 +33,9 @@ beforeAll(async () => {
   await configure("postgresql.maxConnections", "150");
   await configure("clients.reports.postgresql.read[0]", "public");
   await configure("images.debezium", debezium.reference);
+  await unset("postgresql.backup.drill");
   await deployRelease(upgradeFrom("761942e8"));
+  await configure("postgresql.backup.drill", "0 4 * * 0");
   await unset(setting);
   await configure("images.debezium", newerDebezium.reference);
   await client.start();

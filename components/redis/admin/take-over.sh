@@ -8,8 +8,9 @@ set -eu
 
 steps=$(plan lost=1)
 case $steps in refuse*) fail "${steps#refuse }" ;; esac
-carry_out "$steps"
-# An order without an answer does not fail.
+# Only the roles afterwards count. The first takeover can restore the majority, and a replica that it elects refuses its own
+# order. An order without an answer does not fail.
+carry_out "$steps" || :
 for number in $(echo "$steps" | cut -d ' ' -f 2); do
   host=$(numbered "$number")
   [ "$(node "$(address "$host")" role | head -n 1)" = master ] || fail "$host has not taken over. Repeat the command"

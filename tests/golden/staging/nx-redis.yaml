@@ -25,7 +25,7 @@ ConfigMap nx-broker/nx-redis:
     spread.sh: components/redis/node/spread.sh 2b864e9ef928
     start.sh: components/redis/node/start.sh 09856ea6ecb6
     stop.sh: components/redis/node/stop.sh 64b472eb9a25
-    take-over.sh: components/redis/admin/take-over.sh c92780175478
+    take-over.sh: components/redis/admin/take-over.sh 3fc4c30dc75c
     tend.awk: components/redis/node/tend.awk ac6dcce0b818
     tend.sh: components/redis/node/tend.sh ee5bb7de915b
   kind: ConfigMap

@@ -15,7 +15,8 @@ beforeAll(async () => {
 });
 
 async function succeed(n: number, script: string): Promise<void> {
-  expect(await nodes.script(n, script)).toEqual({ code: 0, output: expect.any(String) });
+  const { code, output } = await nodes.script(n, script);
+  if (code !== 0) throw new Error(`${script} exited with ${String(code)}: ${output}`);
 }
 
 /** Starts three masters, of which the first has keys, and further nodes as replicas of the given ones. */
@@ -253,6 +254,8 @@ describe("a cluster with a replica of each master", () => {
     const release = nodes.intercept("timeout", "case $* in *takeover) exit 124 ;; esac");
     const unanswered = await nodes.script(left, "take-over.sh").finally(release);
     expect(unanswered).toEqual({ code: 1, output: expect.stringContaining("has not taken over") });
+    // As when an election comes first: the second replica is a master before it gets its order.
+    nodes.intercept("timeout", 'case $* in *takeover) mkdir "$RUN/first" || (shift; "$@") >&2 ;; esac');
     await succeed(left, "take-over.sh");
     await eventually(async () => (await state()).includes("cluster_state:ok"), often);
     expect(await served(left)).toBe(count);

@@ -144,6 +144,8 @@ export function kafkaCluster(args: KafkaClusterArgs) {
       ...image.cruiseControl,
       config: goals,
       resources: strimzi.cruiseControl,
+      // It has no startup probe. On a busy node, Strimzi's three failures would kill it during every start.
+      livenessProbe: { failureThreshold: 30 },
       ...jmxExporter(metrics.cruiseControl),
       template: { pod, cruiseControlContainer: restrictedContainer },
       autoRebalance: ["add-brokers", "remove-brokers"].map((mode) => ({ mode, template: { name: rebalanceTemplate } })),

@@ -25,6 +25,9 @@ const environment = {
   STRIMZI_NETWORK_POLICY_GENERATION: "false",
 };
 
+/** The manifest has none, and on a busy node its liveness probe would kill the operator during every start. */
+const startupProbe = { httpGet: { path: "/healthy", port: "http" }, timeoutSeconds: 5, failureThreshold: 30 };
+
 interface Binding {
   readonly subjects: readonly { readonly kind: string }[];
 }
@@ -68,6 +71,7 @@ export function strimziObjects({ manifest, settings, image, pool }: StrimziArgs)
             resources: settings.resources,
             pool,
             env: {},
+            container: { startupProbe },
             scratch: "16Mi",
           })
         : object,

@@ -29,6 +29,12 @@ const jmxExporter = (key: string) => ({
   },
 });
 
+/**
+ * Five minutes for a JVM to start on a busy node, where Strimzi's defaults would kill it during every start. It is the liveness probe
+ * of those containers that cannot have a startup probe.
+ */
+const slowStart = { failureThreshold: 30 };
+
 /** "Key configuration" in docs/specification.md. Strimzi gives it to brokers and controllers alike. */
 function configuration(settings: KafkaSettings) {
   const numbers = brokerNumbers(settings);
@@ -125,8 +131,13 @@ export function kafkaCluster(args: KafkaClusterArgs) {
       },
     },
     entityOperator: {
-      topicOperator: { ...image.operators, resources: strimzi.topicOperator },
-      userOperator: { ...image.operators, resources: strimzi.userOperator, secretPrefix: operatorSecretPrefix },
+      topicOperator: { ...image.operators, resources: strimzi.topicOperator, startupProbe: slowStart },
+      userOperator: {
+        ...image.operators,
+        resources: strimzi.userOperator,
+        secretPrefix: operatorSecretPrefix,
+        livenessProbe: slowStart,
+      },
       template: {
         pod,
         topicOperatorContainer: {
@@ -144,8 +155,7 @@ export function kafkaCluster(args: KafkaClusterArgs) {
       ...image.cruiseControl,
       config: goals,
       resources: strimzi.cruiseControl,
-      // It has no startup probe. On a busy node, Strimzi's three failures would kill it during every start.
-      livenessProbe: { failureThreshold: 30 },
+      livenessProbe: slowStart,
       ...jmxExporter(metrics.cruiseControl),
       template: { pod, cruiseControlContainer: restrictedContainer },
       autoRebalance: ["add-brokers", "remove-brokers"].map((mode) => ({ mode, template: { name: rebalanceTemplate } })),

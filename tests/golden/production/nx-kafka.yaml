@@ -134,7 +134,11 @@ Kafka nx-broker/nx (not in staging):
           requests:
             cpu: 50m
             memory: 384Mi
+        startupProbe:
+          failureThreshold: 30
       userOperator:
+        livenessProbe:
+          failureThreshold: 30
         resources:
           limits:
             cpu: 500m

@@ -38,7 +38,12 @@ export async function chooseStrimzi(): Promise<void> {
   mergeConfiguration(
     JSON.stringify({
       "bana-data-layer:operators": { strimzi: { mode: "install", manifest, sha256 } },
-      "bana-data-layer:kafka": { implementation: "strimzi" },
+      "bana-data-layer:kafka": {
+        implementation: "strimzi",
+        // With a smaller share of the machine, Strimzi's liveness probes time out during a drain, and restart the other nodes' servers.
+        resources: { requests: { cpu: "500m" } },
+        strimzi: { controllers: { resources: { requests: { cpu: "300m" } } } },
+      },
     }),
   );
 }

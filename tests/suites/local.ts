@@ -149,6 +149,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-nodes",
+    minutes: 5,
     stack: "local",
     nodes: 3,
     startsEmpty: true,

@@ -131,6 +131,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-nodes",
+    minutes: 25,
     stack: "local-production",
     nodes: 3,
     files: production("drains-moving-volumes", "dead-node"),

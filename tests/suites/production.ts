@@ -145,6 +145,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-zones",
+    minutes: 17,
     stack: "local-production",
     nodes: 3,
     files: production("drains-zonal-volumes"),

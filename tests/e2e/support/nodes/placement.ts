@@ -28,8 +28,7 @@ export async function sharingNodes(): Promise<string[]> {
   );
 }
 
-/** With Strimzi, a drain starts up to six JVMs at once on one machine. */
-const patience = { timeout: 600, interval: 3 };
+const patience = { timeout: 300, interval: 3 };
 
 /** Waits until every pod is ready, and PostgreSQL's servers replicate. */
 export async function allReady(instances?: number): Promise<void> {

@@ -1,4 +1,4 @@
-/** `npm test`: the end-to-end suites in turn, and beside them the tiers that need no cluster. */
+/** `npm test`: the end-to-end suites in turn, and beside the first the tiers that need no cluster. */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -88,8 +88,10 @@ async function main(args: readonly string[]): Promise<number> {
   const results = new Results({ logs, strict, print: (line) => process.stdout.write(`${line}\n`) });
   const chosen = (...tiers: readonly LocalTier[]) => tiers.filter((tier) => choice.tiers.includes(tier)).map(tierPart);
   // Tests with servers wait for much of their time, so those that only compute run beside them.
-  const lanes = [onClusters, chosen("integration"), chosen("lint", "linters"), chosen("unit")];
+  const lanes = [onClusters.slice(0, 1), chosen("integration"), chosen("lint", "linters"), chosen("unit")];
   await Promise.all(lanes.map((parts) => results.runInTurn(parts)));
+  // Further suites wait: on two cores, a starting production layer starves other tests until they time out.
+  await results.runInTurn(onClusters.slice(1));
   return results.summarize();
 }
 

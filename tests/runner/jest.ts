@@ -71,14 +71,26 @@ function outcomeOf(report: JestReport, code: number, { cwd, echo, only }: JestOp
     failed: failed + problems.length,
     skipped: allowed.length,
     shown: [...(echo === true ? [] : messages), ...problems, ...allowed.map((name) => `skipped: ${name}`)],
+    failures: [...report.testResults.flatMap((file) => failuresOf(file, cwd)), ...problems],
     files: report.testResults.map((file) => durationOf(file, cwd)),
   };
 }
 
-const durationOf = ({ name, startTime, endTime }: JestReport["testResults"][number], cwd: string): Duration => ({
-  name: relative(cwd, name).replace(/\.test\.\w+$/, ""),
-  seconds: (endTime - startTime) / 1000,
+type TestFile = JestReport["testResults"][number];
+
+const nameOf = ({ name }: TestFile, cwd: string): string => relative(cwd, name).replace(/\.test\.\w+$/, "");
+
+const durationOf = (file: TestFile, cwd: string): Duration => ({
+  name: nameOf(file, cwd),
+  seconds: (file.endTime - file.startTime) / 1000,
 });
+
+/** The failed tests of a file, or the file itself if it failed outside its tests. */
+function failuresOf(file: TestFile, cwd: string): string[] {
+  const tests = file.assertionResults.filter(({ status }) => status === "failed");
+  if (tests.length === 0) return file.message === "" ? [] : [nameOf(file, cwd)];
+  return tests.map(({ fullName }) => `${nameOf(file, cwd)}: ${fullName}`);
+}
 
 /** Names of the tests that did not run. */
 const skippedTests = (report: JestReport): string[] =>

@@ -72,8 +72,11 @@ export class Results {
     const { print } = this.#options;
     const total = sumOf(this.#results);
     for (const line of timesOf(secondsSince(this.#begun), total.files)) print(line);
-    for (const result of this.#results)
+    for (const result of this.#results) {
       print(`${verdictOf(result)}${(result.seconds / 60).toFixed(1).padStart(5)} min  ${result.words.join(" ")}`);
+      // Their messages can be an hour of output further up.
+      for (const name of result.failures ?? []) print(`    ${name}`);
+    }
     for (const { words, reasons, passed } of this.#results.filter(({ reasons }) => reasons.size > 0))
       print([`Did not run: ${passed > 0 ? "some of " : ""}${words.join(" ")}`, ...reasons].join("\n"));
     const again = new Set(this.#results.flatMap((result) => (result.failed > 0 ? result.words : [])));
@@ -92,7 +95,7 @@ export class Results {
     print(`${verdictOf(outcome)}${seconds.toFixed(1).padStart(7)} s  ${step.name}${tests}`);
     for (const line of outcome.shown) print(`    ${line.replaceAll("\n", "\n    ")}`);
     if (outcome.failed > 0 && existsSync(log)) print(`    log: ${log}`);
-    return { files: [{ name: step.name, seconds }], ...outcome };
+    return { failures: outcome.failed > 0 ? [step.name] : [], files: [{ name: step.name, seconds }], ...outcome };
   }
 }
 

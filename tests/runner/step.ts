@@ -17,6 +17,8 @@ export interface Outcome {
   readonly skipped: number;
   /** Lines shown below the step: failures and names of skipped tests. */
   readonly shown: readonly string[];
+  /** Names of what failed; missing if the step is a single check. */
+  readonly failures?: readonly string[];
   /** Time of each test file; missing if the step is a single check. */
   readonly files?: readonly Duration[];
 }
@@ -112,6 +114,7 @@ export function sumOf(outcomes: readonly Outcome[]): Required<Outcome> {
     failed: count("failed"),
     skipped: count("skipped"),
     shown: outcomes.flatMap(({ shown }) => shown),
+    failures: outcomes.flatMap(({ failures = [] }) => failures),
     files: outcomes.flatMap(({ files = [] }) => files),
   };
 }

@@ -26,6 +26,7 @@ test("counts passed and failed tests, and shows failures", async () => {
   });
   expect(outcome).toMatchObject({ passed: 1, failed: 1, skipped: 0, files: [{ name: "tests/mixed" }] });
   expect(outcome.shown.join("\n")).toContain("the reason");
+  expect(outcome.failures).toEqual(["tests/mixed: bad"]);
 });
 
 test("fails for a test that is skipped, unless it needs BANA_CRDS, and names both", async () => {
@@ -60,7 +61,7 @@ test("counts a file that fails to load as a failure", async () => {
     "good.test.cjs": "test('good', () => {});",
     "broken.test.cjs": "this is not JavaScript",
   });
-  expect(outcome).toMatchObject({ passed: 1, failed: 1 });
+  expect(outcome).toMatchObject({ passed: 1, failed: 1, failures: ["tests/broken"] });
 });
 
 test("fails if there are no tests", async () => {

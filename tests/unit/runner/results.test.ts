@@ -43,7 +43,7 @@ test("in a strict run it fails", async () => {
 
 test("a run goes on after a failure, also one outside the steps, and ends with the command that repeats them", async () => {
   const parts = [
-    part("e2e core", { run: () => Promise.resolve(failed()) }),
+    part("e2e core", { run: () => Promise.resolve({ ...failed(), failures: ["tests/e2e/redis: keeps its keys"] }) }),
     { words: ["e2e", "install"], run: () => Promise.reject(new Error("the cluster does not stop")) },
     part("e2e migrate"),
   ];
@@ -51,7 +51,9 @@ test("a run goes on after a failure, also one outside the steps, and ends with t
     code: 1,
     lines: [
       "FAILED e2e core",
+      "    tests/e2e/redis: keeps its keys",
       "FAILED e2e install",
+      "    e2e install",
       "ok e2e migrate",
       "Repeat what failed: npm test -- e2e core install",
       "1 passed, 2 failed",

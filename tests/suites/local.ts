@@ -142,6 +142,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-clocks",
+    minutes: 12,
     stack: "local",
     startsEmpty: true,
     files: ["tls-renewal"],
@@ -180,6 +181,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "migrate",
+    minutes: 24,
     stack: "local",
     startsEmpty: true,
     files: ["upgrade", "hand-made"],

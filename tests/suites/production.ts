@@ -82,6 +82,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-typesense",
+    minutes: 19,
     stack: "local-production",
     files: production("typesense-backup", "typesense", "typesense-nodes"),
     covers: ["components/typesense", "tools/launcher/restore"],
@@ -109,6 +110,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-settings",
+    minutes: 33,
     stack: "local-production",
     files: production("client-rights", "server-parameters"),
     covers: [...ofClients, ...ofParameters],

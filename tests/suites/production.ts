@@ -183,6 +183,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-migrate",
+    minutes: 26,
     stack: "local-production",
     nodes: 3,
     startsEmpty: true,

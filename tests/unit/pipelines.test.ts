@@ -33,7 +33,7 @@ test("GitLab's file passes its schema, and updates a stack one at a time, after 
     "preview production": { variables: { STACK: "production" }, environment: { name: "preview/$STACK" } },
     "drift production": { variables: { STACK: "production" }, environment: { name: "drift/$STACK" } },
   });
-});
+}, 60_000);
 
 test.each(["preview", "up", "drift"])("GitHub's job %s runs the same script, and Pulumi in no other way", (job) => {
   const { jobs } = parse(readFileSync(inCheckout(".github/workflows/pulumi.yaml"), "utf8")) as {

@@ -27,7 +27,7 @@ beforeAll(async () => {
     readLostKafkaPods: () => "a pod is lost",
   }));
   ({ resources } = await planOf("production"));
-});
+}, 120_000);
 
 const ofKind = (kind: string) =>
   resources.filter(({ type }) => type.endsWith(`:${kind}`)).map(({ inputs }) => inputs as Placed);

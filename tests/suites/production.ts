@@ -176,6 +176,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-isolation",
+    minutes: 16,
     stack: "local-production",
     nodes: 3,
     files: production("paused-api-server", "cut-off-node"),

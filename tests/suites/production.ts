@@ -193,6 +193,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-strimzi",
+    minutes: 81,
     stack: "local-production",
     nodes: 3,
     startsEmpty: true,

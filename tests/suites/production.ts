@@ -168,6 +168,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-elastic",
+    minutes: 17,
     stack: "local-production",
     nodes: 5,
     startsEmpty: true,

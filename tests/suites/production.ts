@@ -27,6 +27,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-archive",
+    minutes: 11,
     stack: "local-production",
     files: production("postgresql-backup"),
     covers: ["components/postgresql/cloudnative-pg", "components/object-store", "tools/launcher/backups"],
@@ -160,6 +161,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-pair",
+    minutes: 15,
     stack: "local-production",
     nodes: 2,
     startsEmpty: true,

@@ -33,7 +33,11 @@ export function sqlJob(
   opts: pulumi.CustomResourceOptions & { readonly parent: pulumi.Resource },
 ): pulumi.Resource {
   const { namespace, pods } = args.endpoint;
-  const files = { ...args.files, ...unloggedSession(), ...readFiles(import.meta.dirname, ["sql-job.sh"]) };
+  const files = {
+    ...args.files,
+    ...unloggedSession(),
+    ...readFiles(import.meta.dirname, ["sql-job.sh", "blockers.sql"]),
+  };
   const scripts = configMap(name, { namespace }, files, { parent: opts.parent });
   const secrets = Object.entries({ superuser: postgresql.superuser.secretName, ...args.secrets });
   const pod: JobPodArgs = {

@@ -44,6 +44,17 @@ export interface CommandResult {
   readonly output: string;
 }
 
+export interface RunningJob {
+  /** What the Job has printed so far. */
+  readonly output: () => string;
+  readonly result: Promise<CommandResult>;
+}
+
+const jobCommand = (file: string, variables: readonly string[]) => [
+  ...["env", "PGHOST=127.0.0.1", "PGDATABASE=nx_seller_core", ...variables],
+  ...["sh", path.join(scripts, "sql-job.sh"), `--file=${file}`],
+];
+
 /** A PostgreSQL pod emulated on this machine: its image, a volume and /var/run/postgresql of its own, the real scripts. */
 export class Server {
   readonly volume: string;
@@ -115,8 +126,18 @@ export class Server {
 
   /** Runs a Job of `sqlJob` with this file, whose folder is a copy. */
   job(file: string, ...variables: readonly string[]): CommandResult {
-    const address = ["PGHOST=127.0.0.1", "PGDATABASE=nx_seller_core"];
-    return this.run("env", ...address, ...variables, "sh", path.join(scripts, "sql-job.sh"), `--file=${file}`);
+    return this.run(...jobCommand(file, variables));
+  }
+
+  /** Starts such a Job, so that the test's own sessions can go on beside it. */
+  startJob(file: string, ...variables: readonly string[]): RunningJob {
+    const child = spawn(...this.#command(jobCommand(file, variables)), { env: this.environment });
+    let output = "";
+    for (const stream of [child.stdout, child.stderr]) stream.on("data", (text: Buffer) => (output += text.toString()));
+    return {
+      output: () => output,
+      result: new Promise((resolve) => child.once("close", (code) => resolve({ code, output }))),
+    };
   }
 
   /** Starts a script that becomes the server. */

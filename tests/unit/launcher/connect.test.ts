@@ -16,6 +16,7 @@ const server = createServer((request, response) => {
   response.setHeader("content-type", request.url === "/json" ? "application/json; charset=utf-8" : "text/plain");
   if (request.url === "/export") response.end(documents);
   else if (request.url === "/broken") response.write(document, () => response.destroy());
+  else if (request.url === "/type") response.end(request.headers["content-type"]);
   else request.pipe(response);
 });
 const address = () => `127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -59,6 +60,10 @@ test("an answer that breaks off is a failure", async () => {
 test("bodies keep their numbers, keys and spaces, and an export of one document stays one line", async () => {
   const { stdout } = await send(`POST /json ${document}\n POST  /lines  ${document}\n`);
   expect(stdout).toBe(`{\n  "id": 1900000000000000001,\n  "2": 1.10,\n  "1": "Ánh  \u202e"\n}\n${document}\n`);
+});
+
+test("a body is sent as JSON, which Kafka Connect demands", async () => {
+  expect(await send('PUT /type {"level": "DEBUG"}')).toMatchObject({ code: 0, stdout: "application/json\n" });
 });
 
 test.each(["//", "/\\"])("a path that begins with %s names no host", async (start) => {

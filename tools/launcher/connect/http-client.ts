@@ -32,7 +32,8 @@ async function sendRequest(
       ca,
       headers: {
         ...headers,
-        ...(content && { "content-length": Buffer.byteLength(content), "content-type": "text/plain;charset=UTF-8" }),
+        // Kafka Connect accepts no other type. Typesense ignores the type, also for the JSON lines of an import.
+        ...(content && { "content-length": Buffer.byteLength(content), "content-type": "application/json" }),
       },
     };
     // `fetch` has no option for a CA.

@@ -16,6 +16,7 @@ import { tlsFiles } from "../contract/tls.ts";
 import { asProperties, truststore } from "../contract/kafka-properties.ts";
 import { capture, heartbeat } from "./capture/pods.ts";
 import { debezium, registration } from "./endpoint.ts";
+import { eventFormat } from "./event-format.ts";
 
 export const job = registration.pods["app.kubernetes.io/name"];
 /** Prints what keeps changes from getting through, in the worker's pod. */
@@ -79,17 +80,6 @@ const skipBadEvents = {
   "producer.override.delivery.timeout.ms": "2147483647",
 };
 
-/** The worker's converters write no schemas. Their options count in a connector only if it names the converter too. */
-const withSchemas = ({ jsonSchemas }: DebeziumSettings): Record<string, string> =>
-  Object.fromEntries(
-    ["key", "value"]
-      .filter((part) => jsonSchemas.includes(part))
-      .flatMap((part) => [
-        [`${part}.converter`, "org.apache.kafka.connect.json.JsonConverter"],
-        [`${part}.converter.schemas.enable`, "true"],
-      ]),
-  );
-
 /**
  * What TLS adds to the connector's configuration. The mode comes with the worker's Secret: on the way to `off`, a new worker must become
  * ready with the configuration that is still registered.
@@ -140,7 +130,7 @@ export const connectorConfig = (
     // By default Debezium skips `truncate`, and a consumer would keep the rows.
     "skipped.operations": "none",
     "decimal.handling.mode": settings.numericFormat,
-    ...withSchemas(settings),
+    ...eventFormat(settings),
     // ISO 8601. As a number of microseconds, a month is 30.4375 days.
     "interval.handling.mode": "string",
     "max.queue.size.in.bytes": String(queueBytes),

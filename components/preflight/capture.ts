@@ -5,6 +5,7 @@ import type { Settings } from "../settings/index.ts";
 import { kindOf, type PlannedResource } from "../capacity/workload.ts";
 import type { ClusterApi } from "../cluster/api.ts";
 import { refused, warning, type Finding } from "../cluster/finding.ts";
+import { nullsInEvents } from "../contract/events.ts";
 import { isOfDataLayer } from "../contract/names.ts";
 import { liveObject } from "./live.ts";
 
@@ -18,9 +19,26 @@ function capturedBy({ "table.include.list": tables = "" }: Connector): string[] 
   return entries.filter((entry) => !entry.startsWith("debezium."));
 }
 
+const hasSchemas = (connector: Connector, part: "key" | "value") =>
+  connector[`${part}.converter.schemas.enable`] === "true";
+const keepsNulls = (connector: Connector) => connector["value.converter.replace.null.with.default"] === "false";
+const stopsAtNaN = (connector: Connector) => connector["decimal.handling.mode"] === "precise" && keepsNulls(connector);
+
+/** Warns in the update that introduces the risk, and not in every later one. */
+function riskOfNaN(before: Connector, after: Connector): Finding[] {
+  if (stopsAtNaN(before) || !stopsAtNaN(after)) return [];
+  return [
+    warning(
+      "debezium.numericFormat: precise cannot encode NaN or Infinity. They arrive as null, and in a `not null` column they stop " +
+        "capture for all tables, even if the column has a default. Forbid these values with a check constraint, or use the format string",
+    ),
+  ];
+}
+
 /** Consumers get no error when their topics stop, and maybe none when the events' form changes. */
 function changedEvents(before: Connector, after: Connector): Finding[] {
-  const changed = (...keys: readonly string[]) => keys.some((key) => before[key] !== after[key]);
+  const changed = (key: string) => before[key] !== after[key];
+  const changedSchemas = (part: "key" | "value") => hasSchemas(before, part) !== hasSchemas(after, part);
   const topics = capturedBy(before)
     .map((entry) => `${before["topic.prefix"] ?? ""}.${entry}${entry.includes(".") ? "" : ".*"}`)
     .join(", ");
@@ -30,8 +48,9 @@ function changedEvents(before: Connector, after: Connector): Finding[] {
       `debezium.topicPrefix: the topics ${topics} will stop, and their consumers will get no error. The new ones below ` +
         `${after["topic.prefix"] ?? ""} begin with a snapshot, so deletes in between are in no event`,
     changed("decimal.handling.mode") && `debezium.numericFormat: ${form}`,
-    changed("value.converter", "key.converter") &&
-      `debezium.jsonSchemas: ${form}${changed("key.converter") ? ". Keys move to other partitions: let consumers read to the end first" : ""}`,
+    !keepsNulls(before) && keepsNulls(after) && nullsInEvents,
+    (changedSchemas("value") || changedSchemas("key")) &&
+      `debezium.jsonSchemas: ${form}${changedSchemas("key") ? ". Keys move to other partitions: let consumers read to the end first" : ""}`,
   ].flatMap((text) => (text ? warning(text) : []));
 }
 
@@ -44,8 +63,9 @@ export async function checkCapture(
   const files = planned.find((each) => kindOf(each) === "ConfigMap" && connectorIn(each.inputs));
   const live: V1ConfigMap | undefined = files && (await liveObject(cluster, files)).object;
   const connector = connectorIn(live);
+  const next = JSON.parse(connectorIn(files?.inputs) ?? "{}") as Connector;
   // A takeover has its own comparison.
-  if (connector === undefined || !isOfDataLayer(live?.metadata?.labels)) return [];
+  if (connector === undefined || !isOfDataLayer(live?.metadata?.labels)) return riskOfNaN({}, next);
   const running = JSON.parse(connector) as Connector;
   const before = capturedBy(running);
   const { capture, stopCapturing } = debezium;
@@ -60,7 +80,7 @@ export async function checkCapture(
     ];
   }
   const added = capture.filter((name) => !captures(before, name));
-  const changes = changedEvents(running, JSON.parse(connectorIn(files?.inputs) ?? "{}") as Connector);
+  const changes = [...changedEvents(running, next), ...riskOfNaN(running, next)];
   if (added.length === 0) return changes;
   return [
     ...changes,

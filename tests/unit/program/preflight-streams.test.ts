@@ -11,7 +11,7 @@ describe("debezium.capture", () => {
       "connector.json": JSON.stringify(connectorConfig(schema.parse({ ...others, capture }), postgresql)),
     };
     const object = named("v1", "ConfigMap", "nx-search/nx-debezium", { data });
-    return { ...object, metadata: { ...object.metadata, labels: commonLabels } };
+    return { ...object, data, metadata: { ...object.metadata, labels: commonLabels } };
   };
   const changed = (before: string, debezium: object) =>
     findings({ has: [files(before.split(" "))], plans: [files(["any"], debezium)], settings: { debezium } });
@@ -28,9 +28,38 @@ describe("debezium.capture", () => {
       /topicPrefix: the topics nx_seller_core.sale.\*, nx_seller_core.crm.notes will stop/,
     ],
     [{ jsonSchemas: "key-and-value" }, /jsonSchemas: .* change their form .* Keys move/],
+    [{ jsonSchemas: "value" }, /jsonSchemas: .* must accept both$/],
     [{ numericFormat: "double" }, /numericFormat: .* change their form/],
   ])("warns consumers of %j", async (change, text) => {
     expect(await changed("sale crm.notes", { capture: ["sale", "crm.notes"], ...change })).toEqual(matching(text));
+  });
+
+  /** The preview of an upgrade from 0.6.0, whose connector named the value's converter only to turn schemas on. */
+  const upgraded = (debezium: object) => {
+    const planned = files(["sale"], debezium);
+    const added = "jsonSchemas" in debezium ? /^value\.converter\.replace/ : /^value\.converter/;
+    const former: unknown = JSON.parse(planned.data["connector.json"], (key, value: unknown) =>
+      added.test(key) ? undefined : value,
+    );
+    const live = { ...planned, data: { "connector.json": JSON.stringify(former) } };
+    return findings({ has: [live], plans: [planned], settings: { debezium: { ...debezium, capture: ["sale"] } } });
+  };
+
+  test.each([{}, { jsonSchemas: "value" }])(
+    "an upgrade with %j warns of nulls, and of no other change",
+    async (debezium) => {
+      expect(await upgraded(debezium)).toEqual(matching(/^warning: .* must expect null/));
+    },
+  );
+
+  test("the update that makes NaN stop capture warns of it, and later ones do not", async () => {
+    const debezium = { capture: ["sale"], numericFormat: "precise" };
+    const plans = [files(["sale"], debezium)];
+    const ofNaN = expect.stringMatching(/^warning: debezium.numericFormat: precise cannot encode NaN/);
+    expect(await upgraded(debezium)).toContainEqual(ofNaN);
+    expect(await changed("sale", debezium)).toContainEqual(ofNaN);
+    expect(await findings({ plans, settings: { debezium } })).toEqual([ofNaN]);
+    expect(await findings({ has: plans, plans, settings: { debezium } })).toEqual([]);
   });
 
   test("loses what stopCapturing names", async () => {

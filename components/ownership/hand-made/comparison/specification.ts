@@ -234,6 +234,7 @@ export const specification: Readonly<Record<string, Specified>> = {
       "(parameter|connector setting) (key|value).converter=org.apache.kafka.connect.json.JsonConverter",
       // Their effect is compared, as the connector setting `schemas.enable`.
       "(parameter|connector setting) (key|value).converter.schemas.enable",
+      "parameter value.converter.replace.null.with.default=false",
       "connector setting (name|connector.class|tasks.max|plugin.name|snapshot.mode|poll.interval.ms|include.schema.changes)",
       "connector setting (database|slot|publication|topic.creation|heartbeat|max|schema.history|errors.log)[.].*",
       "connector setting (producer|admin).override.(sasl|security).*",

@@ -5,6 +5,17 @@ select format('not owned by the application: %s. Hand over: kubectl exec --names
          string_agg(pg_describe_object(classid, objid, 0), ', '), current_database())
   from data_layer.foreign_owned having count(*) > 0;
 
+-- They go with `drop schema public cascade`. As in reconcile/extensions.sql, the fix runs their scripts where the application cannot
+-- have left objects.
+select format('extensions are missing, probably because the schema public was dropped: %s. Create them again: kubectl exec --namespace'
+         ' nx-persistent service/nx-postgresql-primary -- psql --username=postgres --dbname=%s --command ''%s%s''',
+         string_agg(name, ', '), current_database(),
+         (select format('create schema public authorization %s; grant usage on schema public to public; ', datdba::regrole)
+            from pg_database where datname = current_database() and to_regnamespace('public') is null),
+         string_agg(format('create extension %I schema data_layer; alter extension %1$I set schema public', name), '; '))
+  from unnest(array['pg_stat_statements', 'pgcrypto']) as name
+ where not exists (select from pg_extension where extname = name) having count(*) > 0;
+
 -- An image with another C library or ICU sorts text differently than the indexes were built.
 select format('the sort order of %s may have changed with the image: indexes on text can miss rows.'
          ' See docs/operations.md, "When the sort order has changed"', string_agg(name, ', '))

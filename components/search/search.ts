@@ -120,6 +120,7 @@ export class Search extends pulumi.ComponentResource {
       "describe.sql",
       "functions.sql",
       "reading.sql",
+      "rights.sql",
     ]);
     const prepared = sqlJob(
       job,

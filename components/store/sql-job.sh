@@ -13,7 +13,7 @@ export PGOPTIONS='-c search_path=pg_catalog,pg_temp' PGCONNECT_TIMEOUT=10
 patience=${LOCK_PATIENCE:-150}
 # The last two errors mean that a migration dropped an object while the Job was reading it.
 conflicts='canceling statement due to lock timeout|deadlock detected|tuple concurrently (updated|deleted)'
-conflicts="$conflicts|cache lookup failed|could not open relation with OID"
+conflicts="$conflicts|a migration is still open|cache lookup failed|could not open relation with OID"
 
 # sql OPTION...: replaces the calling subshell with psql, which uses the Secret `login`.
 sql() {

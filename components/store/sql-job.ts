@@ -36,7 +36,7 @@ export function sqlJob(
   const files = {
     ...args.files,
     ...unloggedSession(),
-    ...readFiles(import.meta.dirname, ["sql-job.sh", "blockers.sql"]),
+    ...readFiles(import.meta.dirname, ["sql-job.sh", "blockers.sql", "locks.sql"]),
   };
   const scripts = configMap(name, { namespace }, files, { parent: opts.parent });
   const secrets = Object.entries({ superuser: postgresql.superuser.secretName, ...args.secrets });

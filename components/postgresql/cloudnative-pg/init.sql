@@ -3,9 +3,7 @@
 
 -- The watchdog reads the state of replication with this role, which can copy all data anyway.
 grant pg_read_all_stats to streaming_replica;
-alter role :"app" createdb;
+select format('alter role %I createdb', rolname) from pg_roles where rolname = :'app' and not rolcreatedb
+\gexec
 
--- One transaction: ownership.sql drops its trigger first, while the application runs.
-begin;
 \ir ownership.sql
-commit;

@@ -5,24 +5,11 @@ select format('alter role %I nologin', rolname) from pg_temp.client_roles where 
 \gexec
 select pg_terminate_backend(pid, 10000) from pg_stat_activity
  where usesysid in (select oid from pg_temp.client_roles where not is_declared or datname <> current_database());
-do $$
-declare
-  client name;
-begin
-  for client in select rolname from pg_temp.client_roles where not is_declared loop
-    execute format(
-      'reassign owned by %I to %s; drop owned by %1$I',
-      client, (select datdba::regrole from pg_database where datname = current_database())
-    );
-    begin
-      execute format('drop role %I', client);
-    exception when dependent_objects_still_exist then
-      raise warning 'role % has objects or rights in another database, and stays without a login', client;
-    end;
-  end loop;
-end $$;
 
--- One transaction: the rights never differ from their record. That is a function, because a table would stop the application's pg_dump.
+-- An earlier attempt may have stopped halfway, with other settings.
+call pg_temp.finish_changes();
+
+-- From this transaction on, migrations give the declared rights.
 begin;
 do $$
 declare
@@ -30,11 +17,12 @@ declare
     select coalesce(jsonb_object_agg(key, value), '{}')
       from jsonb_each(current_setting('data_layer.declared')::jsonb -> 'clients') join pg_temp.client_roles on rolname = key
   );
+  former jsonb := '{}';
   applied jsonb;
   client record;
   granted record;
 begin
-  for client in select * from pg_temp.client_roles where is_declared loop
+  for client in select * from pg_temp.client_roles loop
     applied := '{}';
     if to_regproc('data_layer.applied_clients') is null then
       -- Release 0.4 kept no record, but gave the superuser and other roles default privileges on sequences in each declared schema.
@@ -47,17 +35,13 @@ begin
         applied := applied || jsonb_build_object(granted.nspname, granted.access);
         execute format('alter default privileges for role %s in schema %I revoke all on sequences from %I', granted.maker, granted.nspname, client.rolname);
       end loop;
-    -- A role without any right is new, whatever the record says of its name.
-    elsif exists (select from pg_shdepend where refobjid = client.oid and deptype = 'a') then
-      applied := data_layer.applied_clients() -> client.rolname;
+    elsif pg_temp.has_rights(client.oid) then
+      applied := coalesce(data_layer.applied_clients() -> client.rolname, '{}');
     end if;
-    execute format('grant connect on database %I to %I', current_database(), client.rolname);
-    perform data_layer.change_schema(client.rolname, applied ->> nspname, declared -> client.rolname ->> nspname, oid)
-       from data_layer.client_schemas;
+    former := former || jsonb_build_object(client.rolname, applied);
+    perform pg_temp.grant_connect(client.rolname) where client.is_declared;
   end loop;
-  execute format(
-    'create or replace function data_layer.applied_clients() returns jsonb stable set search_path = pg_catalog, pg_temp return %L::jsonb', declared
-  );
+  perform pg_temp.record_clients('applied_clients', declared), pg_temp.record_clients('former_clients', nullif(former, declared));
 end $$;
 revoke all on all functions in schema data_layer from public;
 
@@ -65,14 +49,39 @@ drop event trigger if exists note_schemas;
 drop event trigger if exists follow_migration;
 select data_layer.applied_clients() <> '{}' as has_clients \gset
 \if :has_clients
-  \set changes '''ALTER SCHEMA'', ''ALTER TABLE'', ''ALTER VIEW'', ''ALTER MATERIALIZED VIEW'', ''ALTER FOREIGN TABLE'', ''ALTER SEQUENCE'', ''ALTER EXTENSION'', ''CREATE VIEW'''
-  create event trigger note_schemas on ddl_command_start when tag in (:changes) execute function data_layer.note_schemas();
   -- Triggers fire in the order of their names: this one before hand_over_new_objects, which changes the owner.
   create event trigger follow_migration on ddl_command_end
-    when tag in (:changes, 'CREATE SCHEMA', 'CREATE TABLE', 'CREATE TABLE AS', 'SELECT INTO', 'CREATE MATERIALIZED VIEW',
+    when tag in ('ALTER SCHEMA', 'ALTER TABLE', 'ALTER VIEW', 'ALTER MATERIALIZED VIEW', 'ALTER FOREIGN TABLE', 'ALTER SEQUENCE',
+                 'ALTER EXTENSION', 'CREATE VIEW', 'CREATE SCHEMA', 'CREATE TABLE', 'CREATE TABLE AS', 'SELECT INTO', 'CREATE MATERIALIZED VIEW',
                  'CREATE FOREIGN TABLE', 'IMPORT FOREIGN SCHEMA', 'CREATE SEQUENCE')
     execute function data_layer.follow_migration();
-  alter event trigger note_schemas enable always;
   alter event trigger follow_migration enable always;
 \endif
 commit;
+
+call pg_temp.finish_changes();
+
+-- A removed client now has only the rights that migrations gave it.
+do $$
+declare
+  client name;
+begin
+  for client in select rolname from pg_temp.client_roles where not is_declared loop
+    execute format('reassign owned by %I to %s', client, (select datdba::regrole from pg_database where datname = current_database()));
+    perform pg_temp.lock_catalog('pg_class');
+    execute format('drop owned by %I', client);
+    begin
+      execute format('drop role %I', client);
+    exception when dependent_objects_still_exist then
+      raise warning 'role % has objects or rights in another database, and stays without a login', client;
+    end;
+    commit;
+  end loop;
+end $$;
+
+-- Up to 0.6.0, the triggers used these.
+drop function if exists data_layer.note_schemas;
+drop view if exists data_layer.client_relations, data_layer.client_schemas cascade;
+
+-- Unlike those under a catalog's lock, this commit waits for the disk and the replicas, and so makes the earlier ones durable.
+revoke all on all functions in schema data_layer from public;

@@ -17,5 +17,6 @@ begin
     else
       execute format('create extension %I schema %I', wanted, coalesce(control.schema, 'public'));
     end if;
+    commit;
   end loop;
 end $$;

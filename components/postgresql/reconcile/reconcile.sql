@@ -5,7 +5,10 @@
 set data_layer.declared = :'declared';
 
 \ir timeouts.sql
+\i locks.sql
 \ir rights.sql
+\ir migrations.sql
+\ir changes.sql
 \ir clients.sql
 \ir extensions.sql
 

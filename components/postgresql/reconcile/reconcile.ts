@@ -62,6 +62,8 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
       "reconcile.sql",
       "logins.sql",
       "rights.sql",
+      "migrations.sql",
+      "changes.sql",
       "clients.sql",
       "extensions.sql",
       "timeouts.sql",

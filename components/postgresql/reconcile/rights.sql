@@ -1,6 +1,15 @@
 -- How a client's rights change. Only the difference between its former and its new access is granted or revoked, so that a migration's
 -- own GRANT or REVOKE stays. An access is 'read', 'write' or null. data_layer.applied_clients(), which clients.sql writes, has it
--- by client and schema.
+-- by client and schema. Until the Job has brought a change to every table, data_layer.former_clients() has the access before it.
+
+-- These records are functions, because a transaction with an old snapshot would read an old row of a table.
+create function pg_temp.record_clients(name text, clients jsonb) returns void language plpgsql as $$
+begin
+  execute format(
+    'create or replace function data_layer.%I() returns jsonb stable set search_path = pg_catalog, pg_temp return %L::jsonb', name, clients
+  );
+end $$;
+select pg_temp.record_clients('former_clients', null) where to_regproc('data_layer.former_clients') is null;
 
 create or replace function data_layer.privileges_of(access text, kind text) returns text[]
   language sql immutable set search_path = pg_catalog, pg_temp as $$
@@ -27,72 +36,46 @@ begin
   end if;
 end $$;
 
-create or replace view data_layer.client_schemas as
-select oid, nspname from pg_namespace where nspname !~ '^(pg_.*|information_schema|data_layer|debezium)$';
-
-create or replace view data_layer.client_relations as
-select relation.oid, relnamespace, nspname, relowner, case relkind when 'S' then 'sequence' else 'table' end as kind
-  from pg_class as relation join data_layer.client_schemas as schema on schema.oid = relnamespace
- where relkind in ('r', 'p', 'v', 'm', 'f', 'S');
-
--- What a migration has hidden from a reader does not become writable.
-create or replace function data_layer.change_relation(client text, former text, access text, relation data_layer.client_relations)
-  returns void language sql set search_path = pg_catalog, pg_temp as $$
-  select data_layer.change_rights(client, former, access, relation.kind, format('%s %s', relation.kind, relation.oid::regclass))
-   where (former, access) is distinct from ('read', 'write') or has_table_privilege(client, relation.oid, 'select');
+-- No client has access to PostgreSQL's schemas or to the layer's, whatever is declared.
+create or replace function data_layer.access_in(schemas jsonb, schema text) returns text
+  language sql immutable set search_path = pg_catalog, pg_temp as $$
+  select schemas ->> schema where schema !~ '^(pg_.*|information_schema|data_layer|debezium)$';
 $$;
 
--- Only the application gets default privileges: it could not restore a dump that has those of other roles.
-create or replace function data_layer.change_schema(client text, former text, access text, schema regnamespace)
+-- Passes over a relation that another session has dropped or moved out of the schema. What a migration has hidden from a reader does not
+-- become writable.
+create or replace function data_layer.change_relation(client text, former text, access text, relation oid, schema oid)
+  returns void language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  present constant record := pg_identify_object('pg_class'::regclass, relation, 0);
+  kind constant text := case when present.type = 'sequence' then 'sequence' when present.type ~ '(table|view)$' then 'table' end;
+begin
+  if former is distinct from access and kind is not null and to_regnamespace(present.schema) = schema
+     and ((former, access) is distinct from ('read', 'write') or has_table_privilege(client, relation, 'select')) then
+    perform data_layer.change_rights(client, former, access, kind, format('%s %s', kind, present.identity));
+  end if;
+end $$;
+
+-- The rights on a schema itself and on its future relations. Only the application gets default privileges: it could not restore a dump
+-- that has those of other roles.
+create or replace function data_layer.change_defaults(client text, former text, access text, schema regnamespace)
   returns void language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
-  if former is not distinct from access then
-    return;
-  end if;
   perform data_layer.change_rights(client, former, access, 'schema', format('schema %s', schema));
   perform data_layer.change_rights(
             client, former, access, kind, kind || 's', format('alter default privileges for role %s in schema %s', datdba::regrole, schema)
           )
      from pg_database, unnest(array['table', 'sequence']) as kind where datname = current_database();
-  perform data_layer.change_relation(client, former, access, relation) from data_layer.client_relations as relation where relnamespace = schema;
 end $$;
 
--- After a command, PostgreSQL does not tell where an object was before it, or whether it existed.
-create or replace function data_layer.note_schemas() returns event_trigger
-  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
+create or replace function data_layer.change_schema(client text, former text, access text, schema regnamespace)
+  returns void language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
-  perform set_config('data_layer.former_schemas', coalesce(json_object_agg(oid, nspname)::text, '{}'), false) from (
-    select oid, nspname from data_layer.client_schemas where tg_tag = 'ALTER SCHEMA'
-    union all
-    select oid, nspname from data_layer.client_relations where tg_tag <> 'ALTER SCHEMA'
-  ) as object;
-end $$;
-
-create or replace function data_layer.follow_migration() returns event_trigger
-  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
-declare
-  former constant jsonb := case when tg_tag ~ '^ALTER|^CREATE VIEW' then current_setting('data_layer.former_schemas', true) end;
-  application constant oid := (select datdba from pg_database where datname = current_database());
-  client text;
-  access jsonb;
-  -- With the sequences of a table and the members of an extension, which move with it.
-  relations constant oid[] := array(
-    select objid from pg_event_trigger_ddl_commands() where classid = 'pg_class'::regclass
-    union
-    select part.objid from pg_event_trigger_ddl_commands() as command
-      join pg_depend as part on (part.refclassid, part.refobjid) = (command.classid, command.objid)
-     where part.classid = 'pg_class'::regclass and part.deptype in ('a', 'i', 'e')
-  );
-begin
-  for client, access in select key, value from jsonb_each(data_layer.applied_clients()) join pg_roles on rolname = key loop
-    perform data_layer.change_schema(client, access ->> (former ->> oid::text), access ->> nspname, oid)
-       from data_layer.client_schemas
-      where oid in (select objid from pg_event_trigger_ddl_commands() where classid = 'pg_namespace'::regclass);
-    -- What the application creates has its default privileges already.
-    perform data_layer.change_relation(client, access ->> (former ->> oid::text), access ->> nspname, relation)
-       from data_layer.client_relations as relation
-      where oid = any (relations) and coalesce(former ->> oid::text <> nspname, relowner <> application);
-  end loop;
+  if former is distinct from access then
+    perform data_layer.change_defaults(client, former, access, schema);
+    perform data_layer.change_relation(client, former, access, objid, schema)
+       from pg_depend where (refclassid, refobjid, classid) = ('pg_namespace'::regclass, schema, 'pg_class'::regclass);
+  end if;
 end $$;
 
 -- For `npm run status`.
@@ -108,8 +91,11 @@ begin
     from jsonb_each(data_layer.applied_clients()) as client
     join pg_roles as role on rolname = client.key
    cross join jsonb_object_keys(client.value) as declared
-    left join data_layer.client_schemas as schema on nspname = declared
+    left join pg_namespace as schema on nspname = declared and data_layer.access_in(client.value, declared) is not null
    where has_schema_privilege(role.oid, schema.oid, 'usage') is not true
+  union all
+  select 'clients: the Job nx-postgresql-reconcile has not brought the changed rights to all tables. If it has failed, update again'
+   where data_layer.former_clients() is not null
   union all
   select * from data_layer.open_schemas where data_layer.applied_clients() <> '{}';
 end $$;

@@ -71,6 +71,17 @@ create or replace function debezium.search_describe(documents text, linked text[
   ), functions as (
     -- pg_depend does not have PostgreSQL's own functions.
     select p.* from pg_proc p where p.oid = any (array(select id[1]::oid from rules, regexp_matches(tree, ':(?:op)?funcid (\d+)', 'g') id))
+  ), types (oid) as (
+    select atttypid from pg_attribute where attrelid = any (array(select oid from relations)) and attnum > 0
+    union
+    select id[1]::oid from rules, regexp_matches(tree, '(?:const|result)type (\d+)', 'g') id
+    union
+    select part.oid from types, lateral (
+      select unnest(array[typbasetype, typelem] || array(select atttypid from pg_attribute where attrelid = typrelid and attnum > 0))
+        from pg_type t where t.oid = types.oid
+      union all
+      select rngsubtype from pg_range where types.oid in (rngtypid, rngmultitypid)
+    ) part (oid)
   )
   select json_build_object(
     'relations', array(
@@ -110,6 +121,8 @@ create or replace function debezium.search_describe(documents text, linked text[
     )),
     'storage', md5(concat(
       left(pg_walfile_name(pg_current_wal_lsn()), 8),
+      -- A renamed label changes documents without an event.
+      (select array_agg(enumlabel order by oid) from pg_enum where enumtypid = any (array(select oid from types))),
       array(select relfilenode from pg_class where oid = any (array(select oid from families)) order by 1),
       array(
         select s.oid from pg_publication_namespace s join pg_publication p on p.oid = s.pnpubid
@@ -118,7 +131,7 @@ create or replace function debezium.search_describe(documents text, linked text[
          order by 1
       )
     )),
-    'slot', (select mark from debezium.search_slot)
+    'slot', debezium.search_mark()
   );
 $$;
 
@@ -126,13 +139,14 @@ $$;
 create or replace function debezium.search_revision() returns text
   language sql stable set search_path = pg_catalog, pg_temp set jit = off as $$
   with lasting as (select xmin, oid, relkind, relispartition from pg_class where relpersistence <> 't')
-  select concat_ws(' ', count(*), sum(hashtext(xmin::text)), left(pg_walfile_name(pg_current_wal_lsn()), 8), (select mark from debezium.search_slot))
+  select concat_ws(' ', count(*), sum(hashtext(xmin::text)), left(pg_walfile_name(pg_current_wal_lsn()), 8), debezium.search_mark())
     from (
       select xmin from lasting
       union all select xmin from pg_attribute
                  where attnum > 0 and attrelid = any (array(select oid from lasting where relkind in ('r', 'p', 'v') and not relispartition))
       union all select xmin from pg_namespace
       union all select xmin from pg_type where typtype in ('d', 'e')
+      union all select xmin from pg_enum
       union all select xmin from pg_attrdef
       union all select xmin from pg_constraint
       union all select xmin from pg_index

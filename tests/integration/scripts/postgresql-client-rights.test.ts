@@ -107,8 +107,9 @@ test("the application restores its own dump", () => {
   expect(as("reports", "insert into crm.leads default values returning id")).toBe("1");
 });
 
-test("the page's restore of an older dump gives today's rights, also after a client's removal", () => {
-  const [dump, restore] = blocksOf("docs/logins.md", "Dumps", "sh").join("").split("\n");
+test("the restore of an older dump without its rights gives today's, also after a client's removal", () => {
+  const dump = "pg_dump --format=custom --schema=crm --file=crm.dump";
+  const restore = 'pg_restore --clean --if-exists --single-transaction --no-acl --dbname="$PGDATABASE" crm.dump';
   const own = `PGHOST=127.0.0.1 PGDATABASE=${database} PGUSER=${application} PGPASSWORD=${application}-first`;
   const type = (line = "") => primary.run("sh", "-ec", `cd "$0"; export ${own}; ${line}`, primary.volume);
   migrate("insert into crm.leads default values");
@@ -129,7 +130,7 @@ test("a role that was dropped by hand comes back with its rights", () => {
 test("a client of release 0.4 keeps what a migration has revoked, and is narrowed in the same update", () => {
   migrate("create table sale.wages (); revoke all on sale.wages from reports");
   migrate(
-    `drop function if exists data_layer.applied_clients, data_layer.follow_migration, data_layer.note_schemas cascade;
+    `drop function if exists data_layer.applied_clients, data_layer.follow_migration, data_layer.former_clients cascade;
      alter default privileges in schema sale grant select on sequences to reports;
      alter default privileges for role postgres, migrator in schema crm grant select, usage on sequences to reports`,
     "postgres",

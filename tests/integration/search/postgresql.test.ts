@@ -176,6 +176,21 @@ describe("the catalog", () => {
     expect(await changed(() => app.query(`begin; drop table sale.products cascade`))).toEqual([]);
     await app.query("rollback");
   });
+
+  test.each(["sale.state", "sale.state[]", "sale.states", "sale.pair"])(
+    "asks for a comparison when an enum label in a column of type %s is renamed, and not for another enum's",
+    async (type) => {
+      await app.query(`drop type if exists sale.state, sale.unused, sale.pair cascade;
+        create type sale.state as enum ('new'); create type sale.unused as enum ('new');
+        create domain sale.states as sale.state[]; create type sale.pair as (states sale.states);
+        alter table categories add state ${type}`);
+      const before = await planOf();
+      await app.query("alter type sale.unused rename value 'new' to 'fresh'");
+      expect(await planOf()).toEqual(before);
+      await app.query("alter type sale.state rename value 'new' to 'fresh'");
+      expect(await planOf()).toEqual({ ...before, storage: expect.not.stringContaining(before?.storage ?? "") });
+    },
+  );
 });
 
 describe("the statements", () => {

@@ -53,7 +53,7 @@ export interface LogVolumes {
 
 /**
  * A program in a pod that prints each problem of a store on a line of its own, with the command that fixes it, and exits
- * 1 if there is any.
+ * 1 if there is any. It may also print notices, which do not change its exit code.
  */
 export interface Check {
   /** @default the connection's */
@@ -63,6 +63,9 @@ export interface Check {
   readonly container: string;
   readonly command: readonly string[];
 }
+
+/** A line of a check that begins like this is a notice: it needs attention, but nothing is broken. */
+export const noticePrefix = "notice: ";
 
 /** The connection through a Service. */
 export const connectionTo = (service: Omit<Connection, "host">): Connection => ({

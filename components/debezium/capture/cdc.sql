@@ -1,4 +1,5 @@
--- What change data capture needs in the application's database; idempotent.
+-- Sets up what change data capture needs in the application's database. The application keeps running meanwhile, so a statement that
+-- could hold it up runs only if something differs. After a lock timeout, sql-job.sh runs this file again from the start.
 \getenv schemas CAPTURED_SCHEMAS
 \getenv publication PUBLICATION
 \getenv slot SLOT
@@ -8,6 +9,9 @@
 \getenv reserved RESERVED_NAMES
 \set cdc_user `cat "$CREDENTIALS/cdc/username"`
 \set cdc_password `cat "$CREDENTIALS/cdc/password"`
+
+set event_triggers = off;
+set jit = off;
 
 -- The application could replace the functions in a schema of its own, and they run as superuser.
 do $$
@@ -33,11 +37,17 @@ alter role :"cdc_user" set client_min_messages = error;
 -- Debezium parses values as text, and misreads other formats. Its driver sets DateStyle, extra_float_digits and the encoding itself.
 alter role :"cdc_user" set intervalstyle = postgres;
 alter role :"cdc_user" set lc_monetary = 'C';
+-- The heartbeat must see the latest commits, whatever the database's default is.
+alter role :"cdc_user" set default_transaction_isolation = 'read committed';
 
 -- The heartbeat lets the slot advance while only other databases and tables are written to; signals request snapshots.
 create schema if not exists debezium;
 -- Not every database lets everybody connect.
-grant connect on database :"DBNAME" to :"cdc_user";
+select format('grant connect on database %I to %I', current_database(), rolname) from pg_roles role
+ where rolname in (:'cdc_user', 'pg_monitor') and not exists (
+   select from pg_database, aclexplode(datacl) where datname = current_database() and grantee = role.oid and privilege_type = 'CONNECT'
+ )
+\gexec
 grant usage on schema debezium to :"cdc_user";
 create table if not exists debezium.heartbeat (
   id integer primary key default 1 check (id = 1),
@@ -48,48 +58,67 @@ create table if not exists debezium.signal (
   type varchar(32) not null,
   data text
 );
--- Up to 0.4.0 the column was too short for a list of tables. Only once, because the lock waits for a snapshot that has read the table.
-select 'alter table debezium.signal alter data type text'
-  from pg_attribute where attrelid = 'debezium.signal'::regclass and attname = 'data' and atttypid <> 'text'::regtype
-\gexec
 grant select, insert, update on debezium.heartbeat, debezium.signal to :"cdc_user";
+
+-- Replacing a view would wait for every open migration, whose statements have read it.
+create procedure pg_temp.define_view(name text, query text)
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  execute 'create temp view wanted as ' || query;
+  if pg_get_viewdef(to_regclass('pg_temp.wanted')) is distinct from pg_get_viewdef(to_regclass(name)) then
+    execute format('create or replace view %s as %s', name, query);
+  end if;
+  drop view pg_temp.wanted;
+end $$;
+
+-- First comes what runs inside the application's DDL statements. In an upgrade, the former triggers then no longer lock the tables
+-- that the second transaction changes.
+begin;
 \ir declaration.sql
+\ir catalog.sql
+\ir messages.sql
+\ir statement-text.sql
+\ir types.sql
+\ir replica-identity.sql
+\ir read-rights.sql
+\ir topic-names.sql
+\ir returned-schemas.sql
+\ir shape.sql
+\ir dispatcher.sql
+revoke all on all routines in schema debezium from public;
+commit;
+
+begin;
+\ir upgrade-tables.sql
 \ir freshness.sql
 \ir gaps.sql
 \ir heartbeat.sql
 \ir requests.sql
-\ir signals.sql
 \ir follow.sql
+\ir notices.sql
+\ir known-tables.sql
 \ir lost-worker.sql
 \ir problems.sql
+\if :is_upgrade
+  \ir upgrade-state.sql
+\endif
+\ir signals.sql
+revoke all on all routines in schema debezium from public;
+-- A plain pg_dump reads every table and sequence of the database.
+grant usage on schema debezium to :"app_user";
+grant select on all tables in schema debezium to :"app_user";
+grant select on all sequences in schema debezium to :"app_user";
 
-select format('grant usage on schema %I to %I', schema, :'cdc_user'),
-       format('grant select on all tables in schema %I to %I', schema, :'cdc_user'),
-       format('alter default privileges for role %I in schema %I grant select on tables to %I', :'app_user', schema, :'cdc_user')
-  from unnest(string_to_array(:'schemas', ' ')) as schema
-\gexec
+insert into debezium.declaration (role, publication, slot, captured)
+values (:'cdc_user', :'publication', :'slot', string_to_array(:'captured', ' '))
+on conflict (id) do update
+  set (role, publication, slot, captured) = (excluded.role, excluded.publication, excluded.slot, excluded.captured);
+commit;
 
--- A publication of schemas includes tables that are created later. Only a superuser can create it.
--- Without it the slot is of no use: PostgreSQL 17 looks up the publication as of the time of each change, and ends the
--- stream at a change from when there was none.
-select pg_terminate_backend(active_pid, 10000) from pg_replication_slots
- where slot_name = :'slot' and active_pid is not null
-   and not exists (select from pg_publication where pubname = :'publication');
-select pg_drop_replication_slot(slot_name) from pg_replication_slots
- where slot_name = :'slot' and not exists (select from pg_publication where pubname = :'publication');
-select format('create publication %I', :'publication')
- where not exists (select from pg_publication where pubname = :'publication')
-\gexec
-select format('alter publication %I set tables in schema debezium, %s', :'publication', string_agg(quote_ident(schema), ', '))
-  from unnest(string_to_array(:'schemas', ' ')) as schema
-\gexec
+\ir publication.sql
 
-\ir replica-identity.sql
-\ir partitions.sql
-\ir topic-names.sql
-\ir joined-tables.sql
-\ir returned-schemas.sql
-
+-- A new slot waits for all running transactions, but nobody waits behind it.
+set lock_timeout = '1min';
 -- Two kinds of slot are replaced: one that fell further behind than max_slot_wal_keep_size, and one without failover,
 -- which Debezium created because its own was lost.
 select debezium.create_slot()

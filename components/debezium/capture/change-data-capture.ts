@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { readdirSync } from "node:fs";
 import type { PostgresqlStore } from "../../contract/stores.ts";
 import { readFiles } from "../../kubernetes/config-files.ts";
 import { RoleSecret } from "../../passwords/role-secret.ts";
@@ -37,24 +38,8 @@ export class ChangeDataCapture extends pulumi.ComponentResource {
       own,
     );
     const reserved = reservedTableNames(args.settings);
-    const files = readFiles(import.meta.dirname, [
-      "cdc.sql",
-      "declaration.sql",
-      "follow.sql",
-      "freshness.sql",
-      "gaps.sql",
-      "heartbeat.sql",
-      "joined-tables.sql",
-      "lost-worker.sql",
-      "partitions.sql",
-      "problems.sql",
-      "replica-identity.sql",
-      "requests.sql",
-      "returned-schemas.sql",
-      "signals.sql",
-      "stale-slot.sql",
-      "topic-names.sql",
-    ]);
+    const included = readdirSync(import.meta.dirname).filter((file) => file.endsWith(".sql"));
+    const files = readFiles(import.meta.dirname, ["cdc.sql", ...included.sort()]);
     this.prepared = sqlJob(
       job,
       args,

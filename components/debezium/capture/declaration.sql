@@ -9,30 +9,37 @@ create table if not exists debezium.declaration (
 
 -- Such as a schema that is dropped, or that somebody has taken out of the publication.
 create or replace function debezium.unpublished_schemas() returns setof text
-  language sql stable set search_path = pg_catalog, pg_temp as $$
-  select distinct schema
+  language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+begin
+  return query select distinct schema
     from debezium.declaration d join pg_publication p on p.pubname = d.publication,
          unnest(d.captured || text 'debezium') entry, split_part(entry, '.', 1) schema
    where not (p.pubinsert and p.pubupdate and p.pubdelete and (p.puballtables or exists (
      select from pg_publication_namespace s where s.pnpubid = p.oid and s.pnnspid = to_regnamespace(quote_ident(schema))
-   )))
-$$;
-
-revoke all on function debezium.unpublished_schemas from public;
+   )));
+end $$;
 
 -- The tables whose changes become events. Debezium ignores case when it compares a table with its list.
-create or replace view debezium.declared_table as
+call pg_temp.define_view('debezium.declared_table', $$
   select c.oid::regclass as id, n.nspname || '.' || c.relname as name
     from debezium.declaration d, pg_class c join pg_namespace n on n.oid = c.relnamespace
    where c.relkind in ('r', 'p') and not c.relispartition and c.relpersistence = 'p'
      and (n.nspname = any (d.captured) or n.nspname || '.' || lower(c.relname) = any (d.captured))
-     and n.nspname not in (select debezium.unpublished_schemas());
+     and n.nspname not in (select debezium.unpublished_schemas())
+$$);
 
--- Every name that has had a topic. In a database of 0.5.0 or earlier, these are the tables of the former declaration.
-create table if not exists debezium.known_table (name text primary key, is_captured boolean not null default true);
-insert into debezium.known_table select name from debezium.declared_table where not exists (select from debezium.known_table);
-
-insert into debezium.declaration (role, publication, slot, captured)
-values (:'cdc_user', :'publication', :'slot', string_to_array(:'captured', ' '))
-on conflict (id) do update
-  set (role, publication, slot, captured) = (excluded.role, excluded.publication, excluded.slot, excluded.captured);
+-- Whether the publication has a table, or is about to get it. PostgreSQL publishes a partition through any table above it, whatever its
+-- own schema. A schema that was renamed stays in the publication, although it is no longer captured.
+create or replace function debezium.is_published(table_id oid) returns boolean
+  language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+begin
+  return exists (
+    select from unnest(table_id || array(select pg_partition_ancestors(table_id)::oid)) member,
+                pg_identify_object_as_address('pg_class'::regclass, member, 0) address, debezium.declaration d
+     where exists (select from unnest(d.captured) entry where split_part(entry, '.', 1) = address.object_names[1])
+        or exists (
+          select from pg_publication p join pg_publication_namespace s on s.pnpubid = p.oid
+           where p.pubname = d.publication and s.pnnspid = to_regnamespace(quote_ident(address.object_names[1]))
+        )
+  );
+end $$;

@@ -3,6 +3,10 @@
 --   * A blocking snapshot is complete when it sends a heartbeat while its transaction still locks its tables and debezium.snapshot_end.
 -- Kafka has those rows when the same session of Debezium has confirmed a later heartbeat.
 
+-- Otherwise the planner could prove that the last chunk of a partitioned or inherited table is empty, and would not call note_chunk().
+alter role :"cdc_user" set constraint_exclusion = off;
+alter role :"cdc_user" set enable_partition_pruning = off;
+
 -- The last table of the connector's list, and so of each snapshot.
 create table if not exists debezium.snapshot_end (id integer primary key);
 create sequence if not exists debezium.tickets;
@@ -31,16 +35,20 @@ $$;
 
 -- Each request with its way. Debezium reads chunks only of a table whose name it can parse, and whose key it compares as PostgreSQL does.
 -- A chunk with a generated column fails (https://issues.redhat.com/browse/DBZ-4350).
-create or replace view debezium.planned_request as
-  select r.*, t.name, regexp_replace(t.name, '[[:punct:]]', '\\\&', 'g') as pattern,
+-- For a partitioned table without partitions, PostgreSQL would not evaluate the condition above.
+call pg_temp.define_view('debezium.planned_request', $$
+  select r.id, r.table_id, r.is_held, r.is_blocking, r.filter, r.surrogate_key, r.failures, r.due_at, r.ticket, r.ended_at,
+         t.name, regexp_replace(t.name, '[[:punct:]]', '\\\&', 'g') as pattern,
          r.is_blocking or r.failures >= 3 or t.name !~ '^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$'
+         or not exists (select from unnest(debezium.with_descendants(array[r.table_id])) part where pg_relation_filenode(part) is not null)
          or exists (select from pg_attribute where attrelid = r.table_id and attgenerated <> '' and not attisdropped) or not coalesce((
            select r.surrogate_key is not null
                   or bool_and(a.atttypid = any ('{int2,int4,int8,numeric,text,varchar,bpchar,uuid,bool,date,timestamp,timestamptz}'::regtype[]))
              from pg_index i join pg_attribute a on a.attrelid = i.indrelid and a.attnum = any (i.indkey)
             where i.indrelid = r.table_id and i.indisprimary having count(*) > 0
          ), false) as blocks
-    from debezium.request r join debezium.declared_table t on t.id = r.table_id;
+    from debezium.request r join debezium.declared_table t on t.id = r.table_id
+$$);
 
 -- Sends one signal: Debezium before 3.6 deadlocks when a blocking snapshot is queued behind another.
 create or replace function debezium.signal_next() returns void
@@ -110,6 +118,7 @@ declare
   skipping constant text := 'debezium.badEvents was skip, which drops events';
   confirmed constant timestamptz := debezium.captured_until();
   former debezium.reader;
+  has_progressed boolean;
 begin
   select * into strict former from debezium.reader;
   if former.session is distinct from own_session then
@@ -127,7 +136,8 @@ begin
   end if;
 
   delete from debezium.signal where type in ('snapshot-window-open', 'snapshot-window-close');
-  if not found and former.is_blocking then
+  has_progressed := found;
+  if not has_progressed and former.is_blocking then
     with held as (
       select l.pid, l.relation from pg_locks l join pg_stat_activity a using (pid) join debezium.declaration d on a.usename = d.role
        where l.granted and a.datname = current_database() and a.state = 'idle in transaction'
@@ -135,10 +145,13 @@ begin
     update debezium.request set ended_at = now()
      where ticket is not null
        and table_id in (select relation from held where pid in (select pid from held where relation = 'debezium.snapshot_end'::regclass));
+    has_progressed := found;
   end if;
-  if found then
+  if has_progressed then
     update debezium.reader set active_at = now();
   end if;
+  delete from debezium.notice n using debezium.request r join debezium.known_table k on k.id = r.table_id
+   where r.ended_at < confirmed and (r.filter, r.surrogate_key) is null and n.name = k.name and n.id < r.ticket and not n.has_removed_rows;
   delete from debezium.request where ended_at < confirmed or table_id not in (select id from debezium.declared_table);
 
   -- When Debezium has read past its last signal or watermark and has written no other, it has nothing left to do.
@@ -152,7 +165,5 @@ begin
   end if;
 end $$;
 
-revoke all on function debezium.note_chunk, debezium.in_chunk, debezium.condition, debezium.signal_next, debezium.note_failure,
-  debezium.follow from public;
 grant select on debezium.snapshot_end to :"cdc_user";
 grant execute on function debezium.note_chunk, debezium.in_chunk, debezium.follow to :"cdc_user";

@@ -107,9 +107,6 @@ begin
     pg_size_pretty(pg_current_wal_lsn() - slot.confirmed_flush_lsn), guide, logs);
 end $$;
 
-revoke all on routine debezium.captured_until, debezium.note_position, debezium.is_late, debezium.await_new_reader,
-  debezium.cause_of_delay from public;
 -- For the exporters of metrics.
-grant connect on database :"DBNAME" to pg_monitor;
 grant usage on schema debezium to pg_monitor;
 grant execute on function debezium.captured_until to pg_monitor;

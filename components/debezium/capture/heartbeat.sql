@@ -17,6 +17,15 @@ begin
   end if;
 end $$;
 
+-- An error in the heartbeat would stop capture. `status` reads the journal too, and fails with the same error if it lasts.
+create or replace function debezium.try_to_read_journal() returns void
+  language plpgsql set search_path = pg_catalog, pg_temp set lock_timeout = '200ms' as $$
+begin
+  perform debezium.read_journal();
+exception when others then
+  raise log 'change data capture could not evaluate the latest DDL statements, and tries again with its next heartbeat: %', sqlerrm;
+end $$;
+
 create or replace function debezium.beat() returns void
   language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
 begin
@@ -28,10 +37,10 @@ begin
   then
     perform debezium.create_slot();
   end if;
+  perform debezium.try_to_read_journal();
   -- A database without a heartbeat is new to Debezium.
   update debezium.reader set session = null, prefix = '', former_prefixes = '{}' where not exists (select from debezium.heartbeat);
   perform debezium.note_position();
   insert into debezium.heartbeat (id) values (1) on conflict (id) do update set at = now();
 end $$;
-revoke all on function debezium.create_slot, debezium.beat from public;
 grant execute on function debezium.beat to :"cdc_user";

@@ -24,5 +24,4 @@ create or replace function debezium.free_slot() returns void
           and a.state_change > now() - interval '7 seconds'
      )
 $$;
-revoke all on function debezium.free_slot from public;
 grant execute on function debezium.free_slot to :"cdc_user";

@@ -1,3 +1,4 @@
+import { noticePrefix } from "../../contract/connection.ts";
 import { captureNames, readerRoles } from "../../contract/names.ts";
 import { psql } from "../../contract/psql.ts";
 import type { DebeziumSettings } from "../../settings/index.ts";
@@ -26,11 +27,13 @@ const unprepared = `select 'the database is not prepared for change data capture
   'kubectl delete job --namespace ${captureInit.namespace} ${job} && pulumi up --refresh --run-program'
   where to_regnamespace('debezium') is null`;
 
-/** Prints the problems on the database's side, in a pod with a superuser's psql. */
+/** Prints the notices and problems on the database's side, in a pod with a superuser's psql. */
 export const databaseCheck = (database: string): string[] => [
   ...psql,
   `--dbname=${database}`,
   ...["--set=VERBOSITY=terse", "--set=ON_ERROR_STOP=1", `--command=${unprepared}`],
+  "--command=set default_transaction_isolation = 'read committed'",
   "--command=call debezium.await_new_reader()",
+  `--command=select '${noticePrefix}' || debezium.notices()`,
   ...["--command=select * from debezium.problems()", "--command=call debezium.fail_on_problems()"],
 ];

@@ -2,7 +2,7 @@
 -- the command that fixes it.
 
 create or replace function debezium.problems() returns setof text
-  language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+  language plpgsql set search_path = pg_catalog, pg_temp set jit = off as $$
 declare
   declared debezium.declaration;
   repair constant text := 'kubectl delete job --namespace nx-persistent nx-postgresql-cdc-init'
@@ -12,6 +12,7 @@ declare
   oldest text;
   names text;
 begin
+  perform debezium.read_journal();
   select * into strict declared from debezium.declaration;
 
   -- The login.
@@ -90,7 +91,7 @@ begin
       names);
   end if;
 
-  return query select n.problem from debezium.problems_of_names() n;
+  return query select n.problem from debezium.problems_of_all_names() n;
   return query select debezium.problems_of_identities();
   return query select debezium.problems_of_gaps();
   return query select debezium.problems_of_requests();
@@ -98,10 +99,10 @@ end $$;
 
 -- For the alert: how many reasons there are why consumers may lack rows or deletes.
 create or replace function debezium.open_gaps() returns bigint
-  language sql stable security definer set search_path = pg_catalog, pg_temp as $$
+  language sql security definer set search_path = pg_catalog, pg_temp as $$
+  select debezium.try_to_read_journal();
   select count(*) from (select debezium.problems_of_gaps() union all select debezium.problems_of_requests()) problem
 $$;
-revoke all on function debezium.open_gaps from public;
 grant execute on function debezium.open_gaps to pg_monitor;
 
 -- Ends psql with an error if there is a problem.
@@ -112,5 +113,3 @@ begin
     raise 'change data capture has problems';
   end if;
 end $$;
-revoke all on function debezium.problems from public;
-revoke all on procedure debezium.fail_on_problems from public;

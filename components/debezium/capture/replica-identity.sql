@@ -1,56 +1,130 @@
--- PostgreSQL refuses to update a published table whose rows it cannot identify. Rows of a table without a primary key
--- are identified by all columns, for existing tables and for new ones: no update fails because its table is captured.
+-- PostgreSQL refuses to update or delete rows of a published table that has no usable replica identity. This rule gives each published
+-- table one, so that no statement fails because its table is captured.
 
--- From PostgreSQL 18 on, all columns include the generated ones, and the publication must have them. It cannot have virtual ones.
-select format('alter publication %I set (publish_generated_columns = stored)', :'publication')
- where current_setting('server_version_num')::int >= 180000
-\gexec
+-- The tables that the layer has set to `replica identity full`. Only these go back to the default.
+create table if not exists debezium.widened_table (id regclass primary key, is_widened boolean not null);
 
-create or replace view debezium.row_identity as
-  select c.oid::regclass as id, c.relreplident as kind,
-         -- A deferrable key identifies no row.
-         exists (select from pg_index where indrelid = c.oid and indisprimary and indimmediate) as has_key,
-         exists (select from pg_attribute where attrelid = c.oid and attgenerated = 'v' and not attisdropped) as has_virtual_column,
-         -- A delete has only the columns of the identity, and consumers need those of the primary key.
+-- Sets a table's mark, and returns whether the table had the mark before. An upsert takes no predicate locks, whereas a query would let
+-- two serializable transactions conflict over unrelated tables.
+create or replace function debezium.mark_widened(table_id oid, mark boolean) returns boolean
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  insert into debezium.widened_table values (table_id, false) on conflict do nothing;
+  insert into debezium.widened_table as t values (table_id, mark) on conflict (id) do update set is_widened = mark where t.is_widened <> mark;
+  return found <> mark;
+exception when serialization_failure then
+  -- The mark is newer than this transaction's snapshot. The table stays `full`, which is always safe.
+  return false;
+end $$;
+
+call pg_temp.define_view('debezium.table_identity', $$
+  select c.oid::regclass as id, c.relreplident as kind, c.relkind = 'r' as stores_rows,
+         -- A deferrable key identifies no row. The key of a partitioned table is invalid until all partitions have theirs.
          exists (
+           select from pg_index where indrelid = c.oid and indisprimary and indimmediate and (indisvalid or c.relkind = 'p')
+              and (xmax = 0 or debezium.is_current(xmax))
+         ) as has_key,
+         c.relreplident = 'i' and exists (
+           select from pg_index where indrelid = c.oid and indisreplident and (indisvalid or c.relkind = 'p')
+         ) as has_index,
+         -- A delete has only the columns of the identity, and consumers need those of the primary key.
+         c.relreplident = 'i' and exists (
            select from pg_index own join pg_index key using (indrelid)
             where indrelid = c.oid and own.indisreplident and key.indisprimary
               and not (key.indkey::int2[])[:key.indnkeyatts - 1] <@ (own.indkey::int2[])[:own.indnkeyatts - 1]
-         ) as omits_key
-    from pg_class c join pg_publication_namespace p on p.pnnspid = c.relnamespace
-   where c.relkind in ('r', 'p') and c.relpersistence = 'p';
+         ) as omits_key,
+         -- With `full`, Debezium takes an unchanged large value from the old row.
+         exists (
+           select from pg_attribute
+            where attrelid = c.oid and attnum > 0 and attlen = -1 and not attisdropped
+              and atttypid <> all ('{text,varchar,json,jsonb}'::regtype[]) and debezium.lacks_placeholder(atttypid)
+         ) and exists (
+           select from (select c.oid union select pg_partition_ancestors(c.oid)) member (id)
+            where (select true from debezium.declared_table t where t.id = member.id limit 1)
+         ) as loses_large_values,
+         -- PostgreSQL logs old rows by the identity of the partition, which does not inherit that of its table.
+         c.relispartition and exists (
+           select from pg_inherits
+            where inhrelid = c.oid
+              and (select bool_or(relreplident = 'f') from pg_class where oid = inhparent and (xmax = 0 or debezium.is_current(xmax)))
+         ) as has_full_parent,
+         -- With either of the following, PostgreSQL refuses updates under `full`.
+         exists (select from pg_attribute where attrelid = c.oid and attgenerated = 'v' and not attisdropped) as has_virtual_column,
+         exists (
+           select from pg_publication_rel r
+            where r.prrelid = any (c.oid || array(select pg_partition_ancestors(c.oid)::oid)) and r.prattrs is not null
+              and (select pubupdate or pubdelete from pg_publication where oid = r.prpubid limit 1)
+         ) as has_column_list
+    from pg_class c
+   where c.relkind in ('r', 'p') and c.relpersistence = 'p' and (c.xmax = 0 or debezium.is_current(c.xmax))
+$$);
 
-create or replace function debezium.identify_rows(tables oid[]) returns void
-  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
-declare
-  unidentified debezium.row_identity;
+-- Makes a change that updates do not depend on, if the table is free. Otherwise `status` reports the table.
+create or replace function debezium.try_identity(table_id regclass, identity text, mark boolean) returns boolean
+  language plpgsql set search_path = pg_catalog, pg_temp set lock_timeout = '100ms' as $$
 begin
-  for unidentified in
-    select * from debezium.row_identity
-     where (tables is null or id = any (tables))
-       and (kind = 'd' and not has_key or kind = 'i' and omits_key or kind = 'f' and has_key and has_virtual_column)
-  loop
-    execute format('alter table %s replica identity %s', unidentified.id,
-                   case when unidentified.has_key and unidentified.has_virtual_column then 'default' else 'full' end);
-  end loop;
+  if debezium.mark_widened(table_id, mark) or identity = 'full' then
+    execute format('alter table %s replica identity %s', table_id, identity);
+  end if;
+  return true;
+exception when lock_not_available or object_in_use then
+  raise warning 'change data capture could not set % to replica identity %, because the table is in use', table_id, identity
+    using hint = format('As superuser, run: select debezium.prepare_table(%s)', table_id::oid);
+  return false;
 end $$;
-create or replace function debezium.identify_rows_of_new_tables() returns event_trigger
-  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
+
+-- Returns false if a change had to be left for later.
+create or replace function debezium.identify_rows_of(table_id regclass, is_published boolean) returns boolean
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  t debezium.table_identity;
+  needs_full boolean;
+  has_identity boolean;
 begin
-  perform debezium.identify_rows(array(
-    select objid from pg_event_trigger_ddl_commands() where classid = 'pg_class'::regclass and object_type = 'table'
-  ));
+  select * into t from debezium.table_identity where id = table_id;
+  has_identity := t.kind = 'f' or t.kind = 'd' and t.has_key or t.has_index;
+  if debezium.has_old_snapshot() and t.kind is distinct from 'f' and t.stores_rows is not false then
+    -- This function reads the current catalog.
+    has_identity := pg_get_replica_identity_index(table_id) is not null;
+  end if;
+  needs_full := is_published and (t.omits_key or t.loses_large_values or t.has_full_parent)
+                and not (t.has_virtual_column or t.has_column_list);
+
+  if is_published and (not has_identity or t.has_key and t.has_virtual_column and (t.kind = 'f' or t.omits_key)) then
+    needs_full := (t.has_key and not needs_full) is not true;
+    execute format('alter table %s replica identity %s', table_id, case when needs_full then 'full' else 'default' end);
+    -- If the snapshot does not show the table, `full` may have been the application's choice.
+    perform debezium.mark_widened(table_id, needs_full) where t.kind is not null;
+  elsif t.kind <> 'f' and needs_full then
+    -- An application that has chosen an index wants its columns in `before`, so that table does not go back to the default.
+    return debezium.try_identity(table_id, 'full', not t.omits_key);
+  elsif t.kind = 'f' and debezium.asks_for_full_identity(table_id) then
+    perform debezium.mark_widened(table_id, false);
+  elsif t.kind = 'f' and t.has_key and not needs_full then
+    return debezium.try_identity(table_id, 'default', false);
+  end if;
+  return true;
 end $$;
 
 create or replace function debezium.problems_of_identities() returns setof text
-  language sql stable set search_path = pg_catalog, pg_temp as $$
-  select format('PostgreSQL refuses to update or delete rows of %s, because a published table without a primary key cannot have a virtual'
-                ' generated column. Add a primary key, or make the column a stored one', debezium.listed(array_agg(id::text)))
-    from debezium.row_identity where kind = 'f' and has_virtual_column having count(*) > 0
+  language sql stable set search_path = pg_catalog, pg_temp set jit = off as $$
+  select format(problem, id, debezium.command(format('select debezium.prepare_table(%s)', id::oid)))
+    from debezium.table_identity t, lateral (select case
+           when kind = 'f' and has_virtual_column then
+             'PostgreSQL refuses to update or delete rows of %s, because a published table without a primary key cannot have a virtual'
+             ' generated column. Add a primary key, or make the column a stored one'
+           when kind = 'f' and has_column_list then
+             'PostgreSQL refuses to update or delete rows of %s, because another publication has a column list, which replica identity'
+             ' full does not allow. Remove the column list, or give the table a primary key and replica identity default'
+           when kind = 'f' then null
+           when not (kind = 'd' and has_key or has_index) and stores_rows then
+             'PostgreSQL refuses to update or delete rows of %s, because a published table needs a replica identity. Set it: %s'
+           when not (omits_key or loses_large_values or has_full_parent) then null
+           when has_virtual_column or has_column_list then
+             'events of %s can lack values without replica identity full, which a virtual generated column or the column list of another'
+             ' publication does not allow. Make the column a stored one, or remove the column list'
+           else 'events of %s can lack values until the table has replica identity full. When no long transaction uses it, run: %s'
+         end as problem offset 0) found
+   where case when problem is not null then debezium.is_published(t.id) end
+   order by id::text
 $$;
-revoke all on function debezium.identify_rows, debezium.identify_rows_of_new_tables, debezium.problems_of_identities from public;
-drop event trigger if exists identify_rows_of_new_tables;
-create event trigger identify_rows_of_new_tables on ddl_command_end
-  when tag in ('CREATE TABLE', 'CREATE TABLE AS', 'SELECT INTO', 'ALTER TABLE')
-  execute function debezium.identify_rows_of_new_tables();
-select debezium.identify_rows(null);

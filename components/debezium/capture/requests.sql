@@ -10,7 +10,8 @@ create table if not exists debezium.request (
   failures integer not null default 0,
   due_at timestamptz not null default now(),
   ticket bigint unique, -- The attempt that Debezium works on.
-  ended_at timestamptz -- That attempt has read the last row.
+  ended_at timestamptz, -- That attempt has read the last row.
+  is_detached boolean not null default false -- The table was a partition. While its request is held, it has a notice instead of a gap.
 );
 
 create or replace function debezium.declared_tables() returns regclass[]
@@ -35,41 +36,31 @@ begin
   insert into debezium.request (table_id, is_held) select unnest(tables), false;
 end $$;
 
--- What 0.5.0 and earlier versions left pending.
-do $$
-begin
-  if to_regclass('debezium.snapshot_request') is null then
-    return;
-  end if;
-  -- The slot's catalog_xmin passes a transaction only after Debezium has confirmed it.
-  if exists (select from debezium.snapshot_request) or exists (
-    select from debezium.signal, pg_replication_slots s join debezium.declaration d on s.slot_name = d.slot
-     where type = 'execute-snapshot' and data ~* '"blocking"' and age(signal.xmin) between 0 and age(s.catalog_xmin)
-  ) then
-    perform debezium.note_gap('the update to 0.6.0 restarted Debezium while a blocking snapshot was pending');
-  end if;
-  drop table debezium.snapshot_request;
-  drop function if exists debezium.follow_snapshot;
-end $$;
-do $$
-begin
-  if exists (select from pg_class where oid = to_regclass('debezium.added_table') and relkind = 'r') then
-    insert into debezium.request (table_id) select id from debezium.added_table;
-    drop table debezium.added_table;
-  end if;
-end $$;
-
-create or replace view debezium.added_table as select table_id as id from debezium.request where is_held;
+call pg_temp.define_view('debezium.added_table', 'select table_id as id from debezium.request where is_held');
 
 create or replace procedure debezium.send_added_tables()
-  language sql set search_path = pg_catalog, pg_temp as $$
-  update debezium.request set is_held = false where is_held
-$$;
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  perform debezium.read_journal();
+  update debezium.request set is_held = false, is_detached = false where is_held;
+end $$;
+
+-- docs/architecture.md draws these states.
+call pg_temp.define_view('debezium.request_state', $$
+  select id, table_id, failures, due_at, is_detached,
+         case when is_held then 'held'
+              when ended_at is not null then 'read'
+              when exists (select from debezium.signal where type = 'pause-snapshot') then 'paused'
+              when ticket is not null then 'reading'
+              when failures > 1 then 'failed'
+              else 'queued' end as state
+    from debezium.request
+$$);
 
 create or replace function debezium.problems_of_requests() returns setof text
   language sql stable set search_path = pg_catalog, pg_temp as $$
   select format(
-           case state
+           case reported
              when 'held' then 'change data capture has got %1$s: rows from before are in no event. When no update runs, send them: %2$s'
              when 'paused' then 'a signal has paused the sending of %1$s. Go on with the signal resume-snapshot'
              when 'failed' then 'sending %1$s has failed (%3$s times), and is repeated at %4$s. See why: kubectl logs --namespace nx-search'
@@ -78,10 +69,8 @@ create or replace function debezium.problems_of_requests() returns setof text
            end,
            debezium.listed(array_agg(table_id::text)), debezium.command('call debezium.send_added_tables()'), max(failures),
            greatest(min(due_at), now())::timestamptz(0), debezium.command('delete from debezium.request where failures > 1'))
-    from debezium.request r join debezium.declared_table t on t.id = r.table_id,
-         lateral (select case when is_held then 'held'
-                              when exists (select from debezium.signal where type = 'pause-snapshot') then 'paused'
-                              when failures > 1 and ticket is null then 'failed' end as state) s
-   group by state order by state
+    from debezium.request_state r join debezium.declared_table t on t.id = r.table_id,
+         lateral (select case when state in ('held', 'paused', 'failed') then state end as reported) s
+   where not (state = 'held' and is_detached)
+   group by reported order by reported
 $$;
-revoke all on routine debezium.declared_tables, debezium.send_tables, debezium.send_added_tables, debezium.problems_of_requests from public;

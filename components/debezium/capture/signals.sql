@@ -37,7 +37,6 @@ begin
   new.type := 'log';
   return new;
 end $$;
-revoke all on function debezium.is_named, debezium.take_signal from public;
 
 create or replace trigger take_signal before insert on debezium.signal for each row
   when (new.type in ('execute-snapshot', 'stop-snapshot', 'resume-snapshot')

@@ -13,88 +13,77 @@ create or replace function debezium.topics(schema name, table_name name) returns
   ] from concat(schema, '.', table_name) name
 $$;
 
--- Captured tables, and their columns whose names are not ASCII. A partition's events are those of its table. Most names stay as
--- they are, and need no call of the function, which takes long for thousands of tables.
-create or replace view debezium.captured_table as
-  select c.oid as id, c.oid::regclass as name,
-         case when full_name ~ '^[A-Za-z0-9._-]*$' then array[full_name, full_name] else debezium.topics(n.nspname, c.relname) end
-           as topics,
-         concat(n.nspname, c.relname) !~ '^[\x01-\x7f]*$' as is_garbled,
-         array(
-           select attname from pg_attribute
-            where attrelid = c.oid and attnum > 0 and not attisdropped and attname !~ '^[\x01-\x7f]*$'
-            order by attnum
-         ) as garbled_columns
-    from pg_class c
-    join pg_namespace n on n.oid = c.relnamespace
-    join pg_publication_namespace p on p.pnnspid = n.oid
-   cross join concat(n.nspname, '.', c.relname) as full_name
-   where c.relkind in ('r', 'p') and c.relpersistence = 'p' and not c.relispartition;
-
--- What is wrong with the names of captured tables, by default of all: one line for each table, with the table's id. Equal topics
--- are found by their hash, because each new table would take minutes if it were compared with thousands.
-create or replace function debezium.problems_of_names(tables oid[] default null)
-  returns table (id oid, is_fatal boolean, problem text)
-  language sql stable set search_path = pg_catalog, pg_temp set debezium.reserved_names = :'reserved' as $$
-  with captured as materialized (select t.id, t.name, t.topics from debezium.captured_table t),
-  topic as (select captured.id, topic from captured, unnest(topics) topic),
-  pair as (
-    select distinct one.id, other.id as other
-      from topic one join topic other using (topic)
-     where one.id <> other.id and (tables is null or one.id = any (tables))
-  )
-  select a.id, true, format('the tables %s and %s share a topic of change events, ending with %s: rename one of them',
-                            a.name, b.name, (select t from unnest(a.topics) t where t = any (b.topics) limit 1))
-    from pair join captured a on a.id = pair.id join captured b on b.id = pair.other
-  union all
-  select t.id, true, format('applications may write the topic of table %s: rename it, or take that right from them (docs/events.md,'
-                            ' "Topics of your own")', t.name)
-    from captured t
-   where t.topics && string_to_array(current_setting('debezium.reserved_names'), ' ') and (tables is null or t.id = any (tables))
-  union all
-  select t.id, false, format('the name of table %s is not ASCII, and Debezium cannot read it: its changes have no key, and their topic'
-                             ' ends with %s. Rename the table', t.name, t.topics[1])
-    from debezium.captured_table t where t.is_garbled and (tables is null or t.id = any (tables))
-  union all
-  select t.id, false, format('names of columns of table %s are not ASCII, and are garbled in its events: %s. Rename them', t.name,
-                             array_to_string(t.garbled_columns, ', '))
-    from debezium.captured_table t where t.garbled_columns <> '{}' and (tables is null or t.id = any (tables))
-$$;
--- The former one, without an argument.
-drop function if exists debezium.problems_of_names();
-
-create or replace function debezium.check_names() returns event_trigger
-  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
+-- What is wrong with the names of a table and of its columns. A partition's events have the names of its table.
+create or replace function debezium.problems_of_name(table_id regclass) returns table (is_fatal boolean, problem text)
+  language plpgsql stable set search_path = pg_catalog, pg_temp set debezium.reserved_names = :'reserved' as $$
 declare
-  found_problem record;
+  address constant name[] := (pg_identify_object_as_address('pg_class'::regclass, table_id, 0)).object_names;
+  schema constant name := address[1];
+  own constant name := address[2];
+  is_plain constant boolean := schema || own ~ '^[A-Za-z0-9._-]*$';
+  topics text[] := array[schema || '.' || own];
+  candidates oid[];
 begin
-  for found_problem in
-    select p.is_fatal, p.problem
-      from debezium.problems_of_names(array(
-             select objid from pg_event_trigger_ddl_commands() where classid = 'pg_class'::regclass
-           )) p
-     order by p.is_fatal desc
-  loop
-    if found_problem.is_fatal then
-      raise exception using errcode = 'duplicate_table', message = found_problem.problem;
-    end if;
-    raise warning using message = found_problem.problem;
-  end loop;
+  if pg_relation_is_publishable(table_id) is not true or (select count(*) > 1 from pg_partition_ancestors(table_id)) then
+    return;
+  end if;
+  if not is_plain then
+    topics := debezium.topics(schema, own);
+  end if;
+
+  -- Two names with the same topic are equal up to a place where each has `_` or an unusual character. So the index of pg_class finds
+  -- the candidates: the ranges below have every character that becomes `_`.
+  candidates := array(
+    select unnest(array(
+             select oid from pg_class
+              where relname >= left(own, place - 1) || low and relname < left(own, place - 1) || high
+                and regexp_replace(relname, '[^A-Za-z0-9.-]', '', 'g') = regexp_replace(own, '[^A-Za-z0-9.-]', '', 'g')
+           ))
+      from generate_series(1, length(own)) place,
+           (values (chr(1), '-'), ('/', '0'), (':', 'A'), ('[', '_'), ('_', '`'), ('`', 'a'), ('{', chr(1114111))) characters (low, high)
+     where substr(own, place, 1) !~ '[A-Za-z0-9.-]' and (low, substr(own, place, 1)) <> ('_', '_')
+  );
+  if candidates <> '{}' then
+    return query
+      select distinct on (c.oid) true, format('the tables %s and %s share a topic of change events, ending with %s: rename one of them',
+                                              table_id, c.oid::regclass, topic)
+        from pg_class c, unnest(debezium.topics(schema, c.relname)) topic
+       where c.oid = any (candidates) and c.oid <> table_id and c.relnamespace::regnamespace::text = quote_ident(schema)
+         and c.relkind in ('r', 'p') and c.relpersistence = 'p' and not c.relispartition and debezium.is_current(c.xmax)
+         and topic = any (topics);
+  end if;
+  if topics && string_to_array(current_setting('debezium.reserved_names'), ' ') then
+    return query select true, format('applications may write the topic of table %s: rename it, or take that right from them'
+                                     ' (docs/events.md, "Topics of your own")', table_id);
+  end if;
+  if schema || own !~ '^[\x01-\x7f]*$' then
+    return query select false, format('the name of table %s is not ASCII, and Debezium cannot read it: its changes have no key, and their'
+                                      ' topic ends with %s. Rename the table', table_id, topics[1]);
+  end if;
+  return query
+    select false, format('names of columns of table %s are not ASCII, and are garbled in its events: %s. Rename them', table_id,
+                         string_agg(attname, ', ' order by attnum))
+      from pg_attribute where attrelid = table_id and attnum > 0 and not attisdropped and attname !~ '^[\x01-\x7f]*$' having count(*) > 0;
 end $$;
-revoke all on function debezium.topics, debezium.problems_of_names, debezium.check_names from public;
-drop event trigger if exists check_names;
-create event trigger check_names on ddl_command_end
-  when tag in ('CREATE TABLE', 'CREATE TABLE AS', 'SELECT INTO', 'ALTER TABLE')
-  execute function debezium.check_names();
 
-do $$
+create or replace function debezium.problems_of_all_names() returns table (is_fatal boolean, problem text)
+  language sql stable set search_path = pg_catalog, pg_temp set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off as $$
+  select found.*
+    from debezium.declaration d join pg_publication p on p.pubname = d.publication
+    join pg_publication_namespace s on s.pnpubid = p.oid
+    join pg_class c on c.relnamespace = s.pnnspid and c.relkind in ('r', 'p'), debezium.problems_of_name(c.oid) found
+$$;
+
+create or replace function debezium.check_names_of(table_id oid) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
-  found_problem text;
+  name record;
 begin
-  for found_problem in select problem from debezium.problems_of_names() loop
-    if found_problem ^@ 'applications may write' then
-      raise exception using message = found_problem;
+  for name in select * from debezium.problems_of_name(table_id) loop
+    exit when not debezium.is_published(table_id);
+    if name.is_fatal then
+      raise exception using errcode = 'duplicate_table', message = name.problem;
     end if;
-    raise warning using message = found_problem;
+    raise warning using message = name.problem;
   end loop;
 end $$;

@@ -38,6 +38,7 @@ export class SearchDatabase {
     const { primary } = this.pair;
     const settings = {
       timezone,
+      fsync: "off",
       wal_level: "logical",
       listen_addresses: "127.0.0.1",
       hba_file: path.join(scripts, "pg_hba.conf"),

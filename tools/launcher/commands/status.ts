@@ -21,7 +21,7 @@ import { type EndpointSlice, operatorReports, type PostgresqlCluster } from "../
 import { isFine, type Pod, podLines, withoutRetried } from "../status/pod-lines.ts";
 import { firingAlerts } from "../status/prometheus.ts";
 import { check, failure, joined, problems, type Report } from "../status/report.ts";
-import { type ChoosePod, problemsOf } from "../status/store-checks.ts";
+import { type ChoosePod, isNotice, problemsOf } from "../status/store-checks.ts";
 import { tlsReport } from "../status/tls.ts";
 import { declaredObjects } from "../drift/declared.ts";
 import { driftLines, findDrift } from "../drift/drift.ts";
@@ -152,7 +152,7 @@ async function storeReport(
   ]);
   const found = answers.flatMap((lines) => lines ?? []);
   let state = errors.length > 0 ? "unknown" : "ready";
-  if (found.length > 0) state = "failing";
+  if (!found.every(isNotice)) state = "failing";
   if (ready?.length === 0) state = "no pod";
   const title = `store    ${state.padEnd(10)} ${connection.title}, ${hostAndPort(connection)}`;
   const details = [...found, ...new Set(errors)].map((problem) => `         ${commandsFor(target, problem)}`);

@@ -1,4 +1,4 @@
-import type { Check, Connection } from "../../../components/contract/connection.ts";
+import { noticePrefix, type Check, type Connection } from "../../../components/contract/connection.ts";
 import { run } from "../programs.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 
@@ -7,7 +7,7 @@ const TIMEOUT_MS = 30_000;
 export type ChoosePod = (namespace: string, target: string) => Promise<string>;
 
 /**
- * What a store's own checks find wrong; empty if it has none, or all is well.
+ * What a store's own checks find wrong; empty if it has none, or all is well. Notices come last.
  * @param choosePod where a check runs; rejects if it cannot run. @default where kubectl chooses
  */
 export async function problemsOf(
@@ -23,8 +23,10 @@ export async function problemsOf(
       ),
     ),
   );
-  return problems.flat();
+  return problems.flat().sort((one, other) => Number(isNotice(one)) - Number(isNotice(other)));
 }
+
+export const isNotice = (line: string): boolean => line.startsWith(noticePrefix);
 
 type PlacedCheck = Check & Pick<Connection, "namespace">;
 
@@ -35,12 +37,12 @@ export function execIn({ program, cluster, env }: Kubectl, { namespace, pod, con
 
 async function problemsIn(kubectl: Kubectl, check: PlacedCheck): Promise<string[]> {
   const { code, stdout, stderr } = await execIn(kubectl, check);
-  if (code === 0) return [];
-  const problems = nonEmptyLines(stdout);
-  if (problems.length > 0) return problems;
+  const lines = nonEmptyLines(stdout);
+  if (code === 0) return lines.filter(isNotice);
+  if (!lines.every(isNotice)) return lines;
   // kubectl's own last line only repeats the exit code.
   const errors = nonEmptyLines(stderr).filter((line) => !line.startsWith("command terminated with exit code"));
-  return [`its check failed: ${errors.at(-1) ?? `no answer in ${TIMEOUT_MS / 1000} s`}`];
+  return [`its check failed: ${errors.at(-1) ?? `no answer in ${TIMEOUT_MS / 1000} s`}`, ...lines];
 }
 
 const nonEmptyLines = (text: string): string[] => text.split("\n").filter((line) => line.trim() !== "");

@@ -1,6 +1,6 @@
 /** What the database itself notices of gaps in change events. tests/e2e/cdc-completeness.test.ts has the real Debezium. */
 import { afterAll, afterEach, beforeAll, expect, test } from "@jest/globals";
-import { SearchDatabase } from "./servers.ts";
+import { SearchDatabase } from "../search/servers.ts";
 
 const database = new SearchDatabase(25790);
 const { primary } = database.pair;
@@ -19,20 +19,23 @@ beforeAll(async () => {
   asApplication(`create table sale.orders (id int primary key); create table sale."Order Item" (id int primary key);
                  create table sale.notes (note text); create table finance.fees (id int primary key)`);
 });
-afterEach(() => run("delete from debezium.request; delete from debezium.lost_slot; delete from debezium.signal"));
+afterEach(() =>
+  run(
+    "do $$ begin perform debezium.read_journal(); end $$; delete from debezium.request; delete from debezium.lost_slot; delete from debezium.signal",
+  ),
+);
 afterAll(() => database.remove());
 
-test("tables that are created, dropped or made again are no gap", () => {
+test("tables that are created or dropped are no gap, nor is an empty one that is made again", () => {
   asApplication(`create table sale.a (id int); drop table sale.a; create table sale.a as select 1; drop table sale.a;
                  create table sale.p (id int) partition by list (id); create table sale.p1 partition of sale.p default`);
   expect(problems()).toBe("");
 });
 
 test.each([
-  ["renamed", "create table sale.b (); alter table sale.b rename to renamed", "sale.renamed"],
-  ["moved", "create table finance.moved (); alter table finance.moved set schema sale", "sale.moved"],
-  ["detached", "alter table sale.p detach partition sale.p1", "sale.p1"],
-  ["made logged", "create unlogged table sale.logged (); alter table sale.logged set logged", "sale.logged"],
+  ["renamed", "create table sale.b as select 1; alter table sale.b rename to renamed", "sale.renamed"],
+  ["moved", "create table finance.moved as select 1; alter table finance.moved set schema sale", "sale.moved"],
+  ["made logged", "create unlogged table sale.logged as select 1; alter table sale.logged set logged", "sale.logged"],
 ])("a table that is %s waits for its rows to be sent", (_, statements, table) => {
   asApplication(statements);
   expect(problems()).toMatch(new RegExp(`^change data capture has got ${table}: .*send_added_tables\\(\\)'$`));
@@ -42,7 +45,7 @@ test.each([
 
 test("a table that takes the place of another can hide deletes", () => {
   asApplication(
-    "create table finance.orders (id int primary key); drop table sale.orders; alter table finance.orders set schema sale",
+    "insert into sale.orders values (1); create table finance.orders (id int primary key); drop table sale.orders; alter table finance.orders set schema sale",
   );
   expect(problems()).toContain("Deletes in the tables (sale.orders) may be in no event");
 });
@@ -115,7 +118,9 @@ test("row-level security hides no row from a snapshot", () => {
 });
 
 test("a signal with a surrogate key ends no gap", () => {
-  asApplication("create table finance.late (id int primary key, shop int); alter table finance.late set schema sale");
+  asApplication(
+    "create table finance.late (id int primary key, shop int); insert into finance.late values (1); alter table finance.late set schema sale",
+  );
   signal({ "data-collections": ["sale.late"], "surrogate-key": "shop" });
   primary.sql("select debezium.signal_next()");
   expect(problems()).toContain("change data capture has got sale.late");

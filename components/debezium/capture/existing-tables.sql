@@ -1,0 +1,38 @@
+-- Applies the dispatcher's rules to the tables that exist already. Each table has its own transaction: a Job that holds one table while it
+-- waits for another could deadlock the application.
+do $$
+declare
+  pending oid[] := array(select id from unnest(debezium.all_tables()) id order by (select count(*) from pg_partition_ancestors(id)));
+  busy oid[];
+  table_id oid;
+begin
+  for round in 1..5 loop
+    busy := '{}';
+    foreach table_id in array pending loop
+      set local plan_cache_mode = force_generic_plan;
+      set local enable_seqscan = off;
+      begin
+        if not debezium.prepare_table(table_id) then
+          busy := busy || table_id;
+        end if;
+      exception
+        when undefined_table or invalid_schema_name then
+          -- A migration has just renamed or dropped the table, and the dispatcher has seen to it.
+        when lock_not_available then
+          -- A table must not be published unprepared, so then the Job starts again. Any other table never fails the update.
+          if exists (select from debezium.unpublished_schemas())
+             or not exists (select from pg_publication p join debezium.declaration d on d.publication = p.pubname) then
+            raise;
+          end if;
+          busy := busy || table_id;
+      end;
+      commit;
+    end loop;
+    if busy = '{}' then
+      return;
+    end if;
+    pending := debezium.with_descendants(busy);
+    perform pg_sleep(0.5);
+  end loop;
+  raise warning 'change data capture could not lock %. `npm run status` says what is left to do', debezium.listed(busy::regclass[]::text[]);
+end $$;

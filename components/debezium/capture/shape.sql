@@ -1,0 +1,88 @@
+-- What consumers' copies depend on in a table's definition, and the journal in which DDL statements record it.
+
+call pg_temp.define_view('debezium.table_shape', $$
+  select c.oid as table_id,
+         -- Null unless the table is captured under its own name.
+         (select t.name from debezium.declared_table t where t.id = c.oid and t.name = n.nspname || '.' || c.relname limit 1) as name,
+         -- Null unless the table is a partition that stores published rows.
+         case when c.relispartition and c.relkind = 'r' and c.relpersistence = 'p' then (
+           with recursive ancestor (id, level) as (
+             select c.oid, 0
+             union all
+             select (select inhparent from pg_inherits where inhrelid = id and (xmax = 0 or debezium.is_current(xmax)) limit 1), level + 1
+               from ancestor where id is not null
+           ) select id from ancestor where id is not null order by level desc limit 1
+         ) end as root,
+         coalesce(described.columns, '{}') as columns, coalesce(described.filled, '{}') as filled, coalesce(described.key, '{}') as key
+    from pg_class c
+    join pg_namespace n on n.oid = c.relnamespace and (n.xmax = 0 or debezium.is_current(n.xmax))
+    -- Without a primary key, Debezium takes the message key from the first unique index.
+    left join lateral (
+      select (indkey::int2[])[:indnkeyatts - 1] as numbers from pg_index
+       where indrelid = c.oid and indisunique and indexprs is null
+       order by indisprimary desc, indexrelid::regclass::text collate "C" limit 1
+    ) key on true
+   cross join lateral (
+      select count(*) as total, array_agg(entry order by attnum) filter (where not attisdropped) as columns,
+             -- The columns that had a value in all rows when they were added. Only partitions have atthasmissing, not their table.
+             array_agg(entry) filter (where atthasmissing or c.relkind = 'p' and (atthasdef or t.typdefault is not null)) as filled,
+             array_agg(entry order by array_position(key.numbers, attnum)) filter (where attnum = any (key.numbers)) as key
+        from pg_attribute a
+        left join lateral (
+          select typoutput::text as output, greatest(typtypmod, atttypmod) as modifier, typdefault from pg_type where oid = atttypid limit 1
+        ) t on true
+       -- An entry is the column's name and the form of its values in events. A longer varchar, for example, has the same form.
+       cross join lateral (select quote_ident(attname) || ' ' || case
+               when t.output in ('textout', 'varcharout', 'enum_out') or t.output like '%.citextout' then 'string'
+               when t.output in ('int2out', 'int4out', 'int8out') then 'integer'
+               when t.output in ('timestamp_out', 'time_out') and t.modifier between 0 and 3 then t.output || ' milliseconds'
+               when t.output = 'numeric_out' and t.modifier >= 0 then 'decimal ' || (t.modifier - 4) % 2048
+               when t.output = 'bpcharout' then 'padded ' || t.modifier
+               else t.output
+             end || case when attgenerated <> '' then ' generated' else '' end as entry) form
+       where attrelid = c.oid and attnum > 0 and (a.xmax = 0 or debezium.is_current(a.xmax)) and (attisdropped or t.output is not null)
+    ) described
+   -- A table that an old snapshot shows only in part is left out.
+   where c.relkind in ('r', 'p') and (c.xmax = 0 or debezium.is_current(c.xmax)) and described.total = c.relnatts
+$$);
+
+-- The application's transactions only append to this journal, and never read it. So they cannot wait for each other here, or conflict
+-- at any isolation level. known-tables.sql evaluates the entries later.
+create table if not exists debezium.table_change (
+  id bigint generated always as identity primary key,
+  began timestamptz not null default now(), -- This identifies the transaction.
+  table_id oid not null,
+  has_rows boolean,
+  is_created boolean not null default false,
+  -- The table's shape after the statement. A dropped table has no name and no root. `columns` is null if the shape is unknown.
+  name text,
+  root oid,
+  columns text[],
+  filled text[],
+  key text[],
+  -- A change of values that the shape does not show, and the columns that it concerns, if they are known.
+  cause text,
+  changed_columns name[]
+);
+
+create or replace function debezium.record_shape(table_id oid, is_created boolean) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  insert into debezium.table_change (table_id, has_rows, is_created, name, root, columns, filled, key)
+  select record_shape.table_id, debezium.may_have_rows(record_shape.table_id), is_created, s.name, s.root, s.columns, s.filled, s.key
+    from (select) one left join debezium.table_shape s on s.table_id = record_shape.table_id;
+end $$;
+
+create or replace function debezium.record_drop(table_id oid, had_rows boolean) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  insert into debezium.table_change (table_id, has_rows, columns) values (table_id, had_rows, '{}');
+end $$;
+
+create or replace function debezium.record_new_values(table_id oid, cause text, changed_columns name[]) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  if pg_relation_is_publishable(table_id) and debezium.may_have_rows(table_id) then
+    insert into debezium.table_change (table_id, cause, changed_columns) values (table_id, cause, changed_columns);
+  end if;
+end $$;

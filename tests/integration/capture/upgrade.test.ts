@@ -1,0 +1,56 @@
+/** A database that 0.6.0 has prepared keeps what it has stored. */
+import { expect, test } from "@jest/globals";
+import { readFileSync } from "node:fs";
+import { capturedDatabase } from "./database.ts";
+
+const { app, superuser, migrate, problems, notices, identityOf, database } = capturedDatabase(26028);
+
+const definitions = `select oid::regprocedure::text from pg_proc where pronamespace = 'debezium'::regnamespace
+  union all select concat_ws(' ', table_name, column_name, data_type) from information_schema.columns where table_schema = 'debezium'
+  union all select evtname || evtenabled::text from pg_event_trigger order by 1`;
+const stored = `select (noticed, cause, tables)::text from debezium.lost_slot
+  union all select (id, table_id, is_held, failures, due_at, ticket)::text from debezium.request order by 1`;
+
+test("an open gap, pending requests and identities survive the upgrade, and wrong copies get a notice", async () => {
+  const current = await superuser(definitions);
+  await superuser("drop schema debezium cascade");
+  database.prepareCapture(undefined, "0192adae");
+  await superuser("select debezium.beat()");
+  await migrate(`create table sale.late (id int); alter table sale.late add primary key (id);
+    create table sale.taxed (id int primary key, tax int default 10); insert into sale.taxed values (1, null);
+    create table sale.empty (like sale.taxed including all);
+    create table sale.vectors (id int primary key, embedding real[]);
+    insert into sale.vectors select 1, array(select sin(n) from generate_series(1, 2000) n);
+    create table sale.parted (id int) partition by list (id); create table away.part partition of sale.parted default;
+    insert into sale.parted values (1);
+    create table sale.moved as select 1; alter table sale.moved set schema away; alter table away.moved set schema sale`);
+  await superuser("call debezium.send_tables('sale.late'); select debezium.signal_next()");
+  const before = await superuser(stored);
+  expect(before).toHaveLength(3);
+
+  database.prepareCapture();
+  expect([await superuser(stored), await superuser(definitions)]).toEqual([before, current]);
+  expect(await problems()).toEqual([
+    expect.stringContaining("Deletes in the tables (sale.moved)"),
+    expect.stringMatching(/sale.moved.*send_added_tables/),
+    expect.stringContaining("rows of sale.late are being sent"),
+  ]);
+  expect(await notices()).toEqual([
+    expect.stringMatching(/^copies of sale.taxed .* default in place of NULL/),
+    expect.stringMatching(/^copies of sale.vectors .* large array/),
+  ]);
+  await app("update sale.parted set id = 2; alter table sale.late add note text");
+  expect([await identityOf("sale.late"), await identityOf("sale.vectors")]).toEqual(["f", "f"]);
+
+  const page = readFileSync(new URL("../../../docs/upgrade.md", import.meta.url), "utf8");
+  const queries = [...page.matchAll(/```sql\n([^`]*debezium.table_identity[^`]*)```/g)];
+  const listed = [];
+  for (const [, query = ""] of queries) listed.push(await superuser(query));
+  expect(listed).toEqual([["sale.vectors"], ["sale.late"]]);
+
+  // These are the statements that the manual of 0.6.0 has for a gap.
+  await superuser("call debezium.send_tables(variadic debezium.lost_tables()); delete from debezium.lost_slot");
+  await superuser("delete from debezium.notice");
+  database.prepareCapture();
+  expect([await problems(), await notices()]).toEqual([[expect.stringContaining("are being sent")], []]);
+});

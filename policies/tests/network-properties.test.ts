@@ -25,6 +25,6 @@ test("an unknown value adds no violation, and hides one only if something is rep
       const undecided = [...after.undecided].filter((each) => !before.undecided.has(each));
       if (undecided.length === 0) expect({ path, lost }).toEqual({ path, lost: [] });
     }),
-    { numRuns: 500 },
+    { numRuns: 500, seed: 1 },
   );
 });

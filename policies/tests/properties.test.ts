@@ -53,7 +53,7 @@ test("wrapping a pod spec in any kind does not change the result", () => {
         }
       },
     ),
-    { numRuns: 200 },
+    { numRuns: 200, seed: 1 },
   );
 });
 
@@ -72,6 +72,7 @@ test("unrelated fields do not change the result", () => {
       const padded = { ...(add(rest) as Json), ...(volumes === undefined ? {} : { volumes }) };
       expect(evaluate(pod(padded), at, since)).toEqual(evaluate(pod(spec), at, since));
     }),
+    { seed: 1 },
   );
 });
 
@@ -81,7 +82,7 @@ test("baseline admits what restricted admits, since v1.25", () => {
       const admitted = evaluate(pod(spec), "restricted", since).length === 0;
       if (admitted) expect(evaluate(pod(spec), "baseline", since)).toEqual([]);
     }),
-    { numRuns: 500 },
+    { numRuns: 500, seed: 1 },
   );
 });
 
@@ -97,6 +98,7 @@ test("null fields are treated as not set", () => {
       const spec = { ...generated, volumes: undefined };
       expect(verdict(pod(withNulls(spec)), at, "latest")).toEqual(verdict(pod(spec), at, "latest"));
     }),
+    { seed: 1 },
   );
 });
 
@@ -151,7 +153,7 @@ test("no object crashes the pack", () => {
       for (const { find } of networkRules)
         Array.from(find(model, { settings: {}, elsewhere: () => undefined, undecided: () => undefined }));
     }),
-    { numRuns: 1000 },
+    { numRuns: 1000, seed: 1 },
   );
 });
 
@@ -185,7 +187,7 @@ describe("selectors", () => {
         );
         expect(implies(left, right)).toBe(everyPod.every((labels) => !selects(left, labels) || selects(right, labels)));
       }),
-      { numRuns: 1000 },
+      { numRuns: 1000, seed: 1 },
     );
   });
 });

@@ -153,6 +153,6 @@ test("is idempotent, and adds no violation", async () => {
       expect(verdict(pod(once), "restricted", "latest").length).toBeLessThanOrEqual(before);
       expect(objectsOf(resource("kubernetes:core/v1:Pod", { spec: once }))[0]?.notes.malformed.size).toBe(0);
     }),
-    { numRuns: 100 },
+    { numRuns: 100, seed: 1 },
   );
 });

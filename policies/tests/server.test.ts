@@ -24,7 +24,7 @@ test("decodes what the generated code encodes", () => {
         .setOptions(new AnalyzerResourceOptions().setProtect(true));
       expect(decodeResource(Buffer.from(request.serializeBinary()))).toEqual({ type: "t", urn: "u", name: "n", props });
     }),
-    { numRuns: 500 },
+    { numRuns: 500, seed: 1 },
   );
 });
 

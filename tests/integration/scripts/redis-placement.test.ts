@@ -73,7 +73,7 @@ describe("replicas", () => {
         );
         expect(together).toBe(least);
       }),
-      { numRuns: 60 },
+      { numRuns: 60, seed: 1 },
     );
   });
 

@@ -61,7 +61,7 @@ describe("the plan for the cluster", () => {
         }
         if (last + empty <= 16383) expect(taken.size).toBe(16383 - last);
       }),
-      { numRuns: 10 },
+      { numRuns: 10, seed: 1 },
     );
   });
 

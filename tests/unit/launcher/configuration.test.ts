@@ -17,6 +17,7 @@ test("applying the merge patch of two documents to the first gives the second", 
     fc.property(document, document, (before, after) =>
       expect(applyMergePatch(before, mergePatch(before, after))).toEqual(after),
     ),
+    { seed: 1 },
   );
 });
 

@@ -163,6 +163,7 @@ describe("the number of nodes needed", () => {
         }
         expect(needed).toBeGreaterThanOrEqual(Math.max(...given.map(({ apart, pods }) => (apart ? pods : 0))));
       }),
+      { seed: 1 },
     );
   });
 });

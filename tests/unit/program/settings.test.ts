@@ -260,6 +260,7 @@ describe("invalid settings", () => {
         for (const problem of problemsOf(settings))
           expect(problem).toMatch(/^layer:.*`pulumi config (set|rm) --path .*layer:/s);
       }),
+      { seed: 1 },
     );
   });
 });

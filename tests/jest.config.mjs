@@ -12,6 +12,8 @@ export default {
   testMatch: ["<rootDir>/tests/{unit,integration}/**/*.test.ts"],
   // Some tests start servers or jest itself, and `npm test` gives them what others leave of a busy machine.
   testTimeout: 300_000,
+  // By default, jest would run one file at a time on two cores.
+  maxWorkers: "100%",
   globalTeardown: "<rootDir>/tests/end-of-jest.mjs",
   modulePathIgnorePatterns: ["<rootDir>/.state/", "<rootDir>/dist/"],
 };

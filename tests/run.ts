@@ -13,23 +13,24 @@ import { choiceOf, type Tier } from "./runner/choice.ts";
 import { requireUnused, runInContext } from "./runner/context.ts";
 import { runSuite } from "./runner/e2e.ts";
 import { integrationSteps } from "./runner/integration.ts";
-import { runJest } from "./runner/jest.ts";
 import { linterSteps } from "./runner/linters.ts";
 import { type Part, Results } from "./runner/results.ts";
 import { commandStep, interruption, type Step } from "./runner/step.ts";
+import { unitSteps } from "./runner/unit.ts";
 import { suites } from "./suites.ts";
 
 const logs = join(checkout, ".state", "test");
 
-const help = `Usage: npm test [-- full | TIER... [NAME...]] [--keep] [-t TEXT]
+const help = `Usage: npm test [-- rest | full | TIER... [NAME...]] [--keep] [-t TEXT]
        npm test -- e2e --context NAME [--stack local-production]
 
-Without arguments: every tier that this machine can run; of e2e, suite core.
-With arguments, or with CI set, a tier that cannot run fails.
+Without arguments, it runs the quick unit tests of the program and the policy pack, with the golden files.
+They need only Node. A tier that this machine cannot run fails.
 
+  rest         what else a change must pass: lint unit-slow linters integration e2e core production-gate
   full         all tiers with all suites
   lint         formatting, ESLint, types. Needs only Node
-  unit         unit tests and golden files. Needs only Node
+  unit         unit tests and golden files. Needs only Node. Its halves are unit-quick and unit-slow
   linters      shellcheck, ruff, mypy, actionlint, promtool: from PATH, or downloaded on Debian as root
   integration  scripts and clients against real servers. Needs Debian and root
   e2e          the suites, each on a new embedded cluster. Needs Debian and root. A NAME is a suite, a part of a file
@@ -45,8 +46,15 @@ With arguments, or with CI set, a tier that cannot run fails.
 Suites, their minutes on two cores, and what they cover:
 ${suites.map(({ name, minutes = "", covers }) => `  ${name.padEnd(24)}${String(minutes).padStart(2)}  ${covers.join(", ")}`).join("\n")}
 
+Suite production-gate starts a production layer and sends data through each store. It runs only if it is named.
+
 Logs are in .state/test/. The exit code is 0 if nothing failed.
 `;
+
+const omitted = [
+  "These were the quick unit tests. Lint and the slow unit tests also need only Node: npm test -- lint unit-slow",
+  "To run all the rest, with real servers and clusters, on Debian as root: npm test -- rest",
+];
 
 async function main(args: readonly string[]): Promise<number> {
   const { values, positionals, tokens } = parseArgs({
@@ -84,15 +92,19 @@ async function main(args: readonly string[]): Promise<number> {
       : [await contextPart(context, stack)];
   // Ctrl-C arrives more than once, since npm and the launcher pass it on. None may cut the cleanup short.
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => interruption.abort());
-  const strict = positionals.length > 0 || Boolean(process.env["CI"]);
-  const results = new Results({ logs, strict, print: (line) => process.stdout.write(`${line}\n`) });
+  const results = new Results({ logs, print: (line) => process.stdout.write(`${line}\n`) });
   const chosen = (...tiers: readonly LocalTier[]) => tiers.filter((tier) => choice.tiers.includes(tier)).map(tierPart);
   // Tests with servers wait for much of their time, so those that only compute run beside them.
-  const lanes = [onClusters.slice(0, 1), chosen("integration"), chosen("lint", "linters"), chosen("unit")];
+  const lanes = [
+    onClusters.slice(0, 1),
+    chosen("integration"),
+    chosen("lint", "linters"),
+    chosen("unit-quick", "unit-slow"),
+  ];
   await Promise.all(lanes.map((parts) => results.runInTurn(parts)));
   // Further suites wait: on two cores, a starting production layer starves other tests until they time out.
   await results.runInTurn(onClusters.slice(1));
-  return results.summarize();
+  return results.summarize(positionals.length === 0 ? omitted : []);
 }
 
 async function contextPart(context: string, stack: string | undefined): Promise<Part> {
@@ -127,11 +139,6 @@ const typesStep = (name: string, project: string): Step =>
     join(logs, `${name}.tsbuildinfo`),
   );
 
-const jestStep = (name: string, config: string, ...args: string[]): Step => ({
-  name,
-  run: (log) => runJest({ cwd: checkout, config, args, log, givesWay: true }),
-});
-
 const stepsOf: Record<LocalTier, () => readonly Step[]> = {
   lint: () => [
     typesStep("types", "."),
@@ -140,10 +147,8 @@ const stepsOf: Record<LocalTier, () => readonly Step[]> = {
     // Its cache would pass a file whose imports have changed their types.
     npmStep("ESLint", "eslint/bin/eslint.js", "--max-warnings=0", "."),
   ],
-  unit: () => [
-    jestStep("unit tests", "tests/jest.config.mjs", "tests/unit/"),
-    jestStep("unit tests of the policies", "policies/jest.config.mjs"),
-  ],
+  "unit-quick": () => unitSteps("quick"),
+  "unit-slow": () => unitSteps("slow"),
   linters: () => linterSteps(checkout),
   integration: () => integrationSteps(checkout, cacheDirectory()),
 };

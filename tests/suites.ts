@@ -1,9 +1,18 @@
 /** The end-to-end suites. Each gets a new cluster, needs no other suite, and should take at most 25 minutes on two cores. */
 import { localSuites } from "./suites/local.ts";
 import { productionSuites } from "./suites/production.ts";
+import type { Suite } from "./suites/suite.ts";
 
 export { policyTests, type Suite } from "./suites/suite.ts";
 
 export const suites = [...localSuites, ...productionSuites];
+
+/** What every change must pass in production's shape. Other suites have the same files, so it runs only if it is named. */
+export const productionGate: Suite = {
+  name: "production-gate",
+  stack: "local-production",
+  files: ["production/provision", "round-trip"],
+  covers: [],
+};
 
 export const runnableSuites = () => suites.filter(({ needs }) => needs === undefined || needs in process.env);

@@ -1,11 +1,12 @@
 /** What the words after `npm test --` select. */
 import { UsageError } from "../../tools/launcher/terminal/usage-error.ts";
-import { policyTests, runnableSuites, type Suite, suites } from "../suites.ts";
+import { policyTests, productionGate, runnableSuites, type Suite, suites } from "../suites.ts";
 
-export const tiers = ["lint", "unit", "linters", "integration", "e2e"] as const;
+export const tiers = ["lint", "unit-quick", "unit-slow", "linters", "integration", "e2e"] as const;
 export type Tier = (typeof tiers)[number];
 
 const full = "full";
+const rest = "rest";
 const production = "production";
 const help = "See: npm test -- --help";
 
@@ -24,27 +25,35 @@ export interface Choice {
 }
 
 /**
- * @param only text in the names of the tests to run, for which `words` must select end-to-end tests by name
+ * @param only text in the names of the tests to run, for which the words must select end-to-end tests by name
  * @throws UsageError for a word that has no meaning
  */
-export function choiceOf(words: readonly string[], only?: string): Choice {
+export function choiceOf(given: readonly string[], only?: string): Choice {
+  const words = given.flatMap((word) => (word === "unit" ? ["unit-quick", "unit-slow"] : word));
   if (only !== undefined && (only === "" || words.length < 2 || words[0] !== "e2e"))
     throw new UsageError(`-t chooses among end-to-end tests of some files: npm test -- e2e NAME... -t TEXT. ${help}`);
-  if (words.length === 0) return { tiers, suites: suitesOf(["core"]) };
+  if (words.length === 0) return { tiers: ["unit-quick"], suites: [] };
+  if (words.length === 1 && words[0] === rest)
+    return { tiers: tiers.filter((tier) => tier !== "unit-quick"), suites: suitesOf(["core", productionGate.name]) };
   if (words.length === 1 && words[0] === full) return { tiers, suites: runnableSuites() };
   const named = tiers.filter((tier) => words.includes(tier));
   const names = words.filter((word) => !tiers.some((tier) => tier === word)).map((name) => merged.get(name) ?? name);
   if (names.includes(full)) throw new UsageError(`"${full}" runs everything, and goes with no other word. ${help}`);
   if (named.includes("e2e")) return { tiers: named, suites: names.length === 0 ? runnableSuites() : suitesOf(names) };
   if (names.length === 0) return { tiers: named, suites: [] };
-  throw new UsageError(`"${names.join(" ")}" is not a part of the tests: ${[full, ...tiers].join(", ")}. ${help}`);
+  if (names.includes(rest)) throw new UsageError(`"${rest}" goes with no other word. ${help}`);
+  throw new UsageError(
+    `"${names.join(" ")}" is not a part of the tests: ${[full, rest, "unit", ...tiers].join(", ")}. ${help}`,
+  );
 }
 
 /** Names of suites select all their files. Other words are parts of file names: of `production/` if that is among them. */
 function suitesOf(words: readonly string[]): readonly Suite[] {
   const inProduction = words.includes(production);
   const folder = inProduction ? `tests/e2e/${production}` : "tests/e2e";
-  const parts = words.filter((word) => word !== production && !suites.some(({ name }) => name === word));
+  const parts = words.filter(
+    (word) => word !== production && ![...suites, productionGate].some(({ name }) => name === word),
+  );
   const candidates = suites.flatMap(({ files }) => files).filter((file) => file.includes("/") === inProduction);
   const matches = (part: string) => (file: string) =>
     file === policyTests
@@ -60,12 +69,13 @@ function suitesOf(words: readonly string[]): readonly Suite[] {
     inProduction && parts.length === 0
       ? candidates.filter((file) => runnable.includes(file))
       : parts.flatMap((part) => candidates.filter(matches(part)));
-  return suites
+  const chosen = suites
     .map((suite) => ({
       ...suite,
       files: suite.files.filter((file) => words.includes(suite.name) || selected.includes(file)),
     }))
     .filter(({ files }) => files.length > 0);
+  return words.includes(productionGate.name) ? [...chosen, productionGate] : chosen;
 }
 
 const baseOf = (file: string): string => file.replace(`${production}/`, "");

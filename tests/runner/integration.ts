@@ -22,14 +22,11 @@ export function integrationSteps(checkout: string, cacheDir: string): readonly S
   const wrapper = [...inPidNamespace, "/bin/sh", "-c", '"$@"; exit', "init"];
   // These tests have deadlines, so they must not give way to a starting cluster as the unit tests do.
   const jest = { cwd: checkout, config: "tests/jest.config.mjs", wrapper };
-  // They wait for much of their time, and jest's default on two cores is one file at a time.
-  const workers = "--maxWorkers=100%";
   return [
     {
       name: "integration tests",
       problems,
-      run: (log) =>
-        runJest({ ...jest, log, args: [workers, "tests/integration/", `--testPathIgnorePatterns=${onAlpine}`] }),
+      run: (log) => runJest({ ...jest, log, args: ["tests/integration/", `--testPathIgnorePatterns=${onAlpine}`] }),
     },
     {
       name: "integration tests under BusyBox",
@@ -38,7 +35,7 @@ export function integrationSteps(checkout: string, cacheDir: string): readonly S
         // Built first: the builds need the machine's own tools, which BusyBox would hide from the tests.
         await Promise.all([redisPrograms(), rcloneFolder(), s3Server()]);
         const path = (await applets(cacheDir, log)) + delimiter + (process.env["PATH"] ?? "");
-        return runJest({ ...jest, log, args: [workers, onAlpine], wrapper: [...wrapper, "env", `PATH=${path}`] });
+        return runJest({ ...jest, log, args: [onAlpine], wrapper: [...wrapper, "env", `PATH=${path}`] });
       },
     },
   ];

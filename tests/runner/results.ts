@@ -1,5 +1,5 @@
 /** Runs the steps of one `npm test`, prints each result, and sums them up. */
-import { existsSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { wasShown } from "../../tools/launcher/terminal/report.ts";
 import { UsageError } from "../../tools/launcher/terminal/usage-error.ts";
@@ -24,8 +24,6 @@ interface Result extends Outcome {
 interface ResultsOptions {
   /** Folder of the logs. */
   readonly logs: string;
-  /** Whether a step that this machine cannot run fails. */
-  readonly strict: boolean;
   readonly print: (line: string) => void;
 }
 
@@ -50,8 +48,7 @@ export class Results {
       const perform: Perform = async (step) => {
         const { problems = [] } = step;
         for (const problem of problems) reasons.add(formatProblems([problem]));
-        const notRun = this.#options.strict ? failed() : { passed: 0, failed: 0, skipped: 1, shown: [] };
-        const outcome = problems.length > 0 ? notRun : await this.#report(step);
+        const outcome = problems.length > 0 ? failed() : await this.#report(step);
         outcomes.push(outcome);
         return outcome.failed === 0 && problems.length === 0;
       };
@@ -67,9 +64,9 @@ export class Results {
     }
   }
 
-  /** Prints the times, a line for each part, and the totals. Returns the exit code. */
-  summarize(): number {
-    const { print } = this.#options;
+  /** Prints the times, a line for each part, the notes, and the totals. Returns the exit code. */
+  summarize(notes: readonly string[] = []): number {
+    const { logs, print } = this.#options;
     const total = sumOf(this.#results);
     for (const line of timesOf(secondsSince(this.#begun), total.files)) print(line);
     for (const result of this.#results) {
@@ -81,6 +78,9 @@ export class Results {
       print([`Did not run: ${passed > 0 ? "some of " : ""}${words.join(" ")}`, ...reasons].join("\n"));
     const again = new Set(this.#results.flatMap((result) => (result.failed > 0 ? result.words : [])));
     if (again.size > 0) print(`Repeat what failed: npm test -- ${[...again].join(" ")}`);
+    for (const note of notes) print(note);
+    // `.ci/run` adds up the totals of its two runs.
+    writeFileSync(join(logs, "totals"), `${total.passed} ${total.failed}\n`);
     print(`${total.passed} passed, ${total.failed} failed${total.skipped > 0 ? `, ${total.skipped} skipped` : ""}`);
     return total.failed === 0 ? 0 : 1;
   }

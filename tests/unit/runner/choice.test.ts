@@ -5,14 +5,33 @@ import { runnableSuites, suites } from "../../suites.ts";
 const selected = (...words: string[]) =>
   Object.fromEntries(choiceOf(words).suites.map(({ name, files }) => [name, files]));
 
-test("without words: every tier, and the core suite", () => {
-  expect(choiceOf([]).tiers).toEqual(tiers);
-  expect(selected()).toEqual(selected("e2e", "core"));
+test("without words, only the quick unit tests run", () => {
+  expect(choiceOf([])).toEqual({ tiers: ["unit-quick"], suites: [] });
+});
+
+test("the rest has every other tier, suite core, and a production layer with a round trip of data", () => {
+  expect([...choiceOf([]).tiers, ...choiceOf(["rest"]).tiers].sort()).toEqual(tiers.toSorted());
+  expect(choiceOf(["rest"]).suites).toMatchObject([
+    ...choiceOf(["e2e", "core"]).suites,
+    { stack: "local-production", files: ["production/provision", "round-trip"] },
+  ]);
+  expect(selected("e2e", "core", "production-gate")).toEqual(selected("rest"));
+});
+
+test("the gate's production suite runs only by its name", () => {
+  for (const words of [
+    ["full"],
+    ["e2e"],
+    ["e2e", "production"],
+    ["e2e", "production", "provision"],
+    ["e2e", "round-trip"],
+  ])
+    expect(selected(...words)).not.toHaveProperty("production-gate");
 });
 
 test("full runs everything, tiers can be combined, and e2e alone has all suites", () => {
   expect(choiceOf(["full"])).toEqual({ tiers, suites: runnableSuites() });
-  expect(choiceOf(["lint", "unit"])).toEqual({ tiers: ["lint", "unit"], suites: [] });
+  expect(choiceOf(["lint", "unit"])).toEqual({ tiers: ["lint", "unit-quick", "unit-slow"], suites: [] });
   expect(choiceOf(["e2e"])).toEqual({ tiers: ["e2e"], suites: runnableSuites() });
 });
 
@@ -22,7 +41,8 @@ test.each(suites)("$name selects that suite, and nothing else", (suite) => {
 
 test.each([
   [["full", "lint"], "runs everything"],
-  [["redis"], '"redis" is not a part of the tests: full, lint, unit, linters, integration, e2e'],
+  [["rest", "lint"], "goes with no other word"],
+  [["redis"], '"redis" is not a part of the tests: full, rest, unit, lint, '],
   [["e2e", ""], 'tests/e2e has no "": '],
   [["e2e", "redis", "promotoin"], 'tests/e2e has no "promotoin": '],
   [["e2e", "failover"], "Suites: core, "],

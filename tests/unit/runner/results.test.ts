@@ -1,17 +1,22 @@
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { type Part, Results } from "../../runner/results.ts";
 import { failed, passed, type Step } from "../../runner/step.ts";
+
+const logs = mkdtempSync(join(tmpdir(), "bana-results-"));
+afterAll(() => rmSync(logs, { recursive: true }));
 
 const part = (words: string, step: Partial<Step> = {}): Part => ({
   words: words.split(" "),
   run: (perform) => perform({ name: words, run: () => Promise.resolve(passed), ...step }),
 });
 
-async function summaryOf(parts: readonly Part[], { strict }: { readonly strict: boolean }) {
+async function summaryOf(parts: readonly Part[], notes?: readonly string[]) {
   const lines: string[] = [];
-  const results = new Results({ logs: tmpdir(), strict, print: (line) => lines.push(line) });
+  const results = new Results({ logs, print: (line) => lines.push(line) });
   await results.runInTurn(parts);
-  const code = results.summarize();
+  const code = results.summarize(notes);
   const summary = lines.slice(lines.findIndex((line) => line.includes(" min ")));
   return { code, lines: summary.map((line) => line.replace(/ +[\d.]+ min +/, " ")) };
 }
@@ -21,24 +26,25 @@ const needsRoot = part("integration", {
   run: () => Promise.reject(new Error("must not run")),
 });
 
-test("what the machine cannot run is named with its reason in the last lines, and fails nothing", async () => {
-  expect(await summaryOf([needsRoot, part("unit")], { strict: false })).toEqual({
-    code: 0,
+test("what the machine cannot run fails, and is named with its reason in the last lines", async () => {
+  expect(await summaryOf([needsRoot, part("unit")])).toEqual({
+    code: 1,
     lines: [
-      "not run integration",
+      "FAILED integration",
       "ok unit",
       "Did not run: integration\n- It needs root. Use sudo.",
-      "1 passed, 0 failed, 1 skipped",
+      "Repeat what failed: npm test -- integration",
+      "1 passed, 1 failed",
     ],
   });
 });
 
-test("in a strict run it fails", async () => {
-  const { code, lines } = await summaryOf([needsRoot, part("unit")], { strict: true });
-  expect(lines).toEqual(
-    expect.arrayContaining(["Did not run: integration\n- It needs root. Use sudo.", "1 passed, 1 failed"]),
-  );
-  expect(code).toBe(1);
+test("the totals are the last line, also after notes, and are written down for the gate", async () => {
+  expect(await summaryOf([part("unit")], ["A note"])).toEqual({
+    code: 0,
+    lines: ["ok unit", "A note", "1 passed, 0 failed"],
+  });
+  expect(readFileSync(join(logs, "totals"), "utf8")).toBe("1 0\n");
 });
 
 test("a run goes on after a failure, also one outside the steps, and ends with the command that repeats them", async () => {
@@ -47,7 +53,7 @@ test("a run goes on after a failure, also one outside the steps, and ends with t
     { words: ["e2e", "install"], run: () => Promise.reject(new Error("the cluster does not stop")) },
     part("e2e migrate"),
   ];
-  expect(await summaryOf(parts, { strict: false })).toEqual({
+  expect(await summaryOf(parts)).toEqual({
     code: 1,
     lines: [
       "FAILED e2e core",

@@ -1,5 +1,10 @@
-import { isReady, list, type Pod } from "./support/kubernetes.ts";
+import { parseManifest } from "../../components/operators/manifest.ts";
+import type { ExportedState } from "../../tools/launcher/drift/exported-state.ts";
+import { succeed } from "./support/command.ts";
+import { isReady, kubectl, list, type Pod } from "./support/kubernetes.ts";
 import { hosts, passwordOf, primary, replica, replicaStreams } from "./support/postgresql.ts";
+import { renderedDifferences } from "./support/rendered.ts";
+import { session } from "./support/session.ts";
 import { outputs, planned, pulumi } from "./support/stack.ts";
 
 describe("a new stack", () => {
@@ -18,6 +23,28 @@ describe("a new stack", () => {
       [],
     );
     expect(await replicaStreams()).toBe(true);
+  });
+
+  // This comes before the refresh, which rewrites the state's inputs in the API server's notation.
+  describe("and the output of npm run render", () => {
+    let yaml: string;
+    beforeAll(async () => {
+      yaml = await succeed("npm", ["run", "--silent", "render", "--", "--stack", "local"], { cwd: session().checkout });
+    });
+
+    test("have the same objects, except for generated values", async () => {
+      const state = JSON.parse(await pulumi("stack", "export", "--show-secrets")) as ExportedState;
+      expect(renderedDifferences(yaml, state)).toEqual([]);
+    });
+
+    test("cannot share a password, because Kubernetes refuses every rendered Secret", async () => {
+      const secrets = parseManifest(yaml).filter(({ kind }) => kind === "Secret");
+      expect(secrets.length).toBeGreaterThan(6);
+      for (const secret of secrets) {
+        const created = kubectl(["create", "--dry-run=server", "--filename=-"], JSON.stringify(secret));
+        await expect(created).rejects.toThrow("illegal base64 data");
+      }
+    });
   });
 
   test("has no changes in a second preview", async () => {

@@ -9,11 +9,14 @@ type Half = "quick" | "slow";
 
 /** These files start many processes, run the compiler, or try thousands of inputs. Every other file counts as quick. */
 export const slowFiles = [
+  "policies/tests/baseline",
   "policies/tests/baseline-properties",
   "policies/tests/package",
+  "policies/tests/secrets",
   "policies/tests/worst-inputs",
   "tests/unit/launcher/bootstrap",
   "tests/unit/launcher/layers",
+  "tests/unit/launcher/render/command",
   "tests/unit/pages/settings-type",
   "tests/unit/pipelines",
   "tests/unit/program/cluster-access",

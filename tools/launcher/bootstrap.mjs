@@ -47,24 +47,26 @@ function isInstalled() {
 async function install() {
   const log = path.join(checkout, ".state", "logs", "dependencies.log");
   mkdirSync(path.dirname(log), { recursive: true });
+  // The standard output of `render` is YAML.
+  const screen = process.argv[2] === "render" ? process.stderr : process.stdout;
   const startedAt = Date.now();
   const seconds = () => `${((Date.now() - startedAt) / 1000).toFixed(0)} s`;
-  const ticker = process.stdout.isTTY
-    ? setInterval(() => process.stdout.write(`\r…        ${seconds().padStart(7)}  Installing dependencies`), 500)
+  const ticker = screen.isTTY
+    ? setInterval(() => screen.write(`\r…        ${seconds().padStart(7)}  Installing dependencies`), 500)
     : undefined;
-  if (!ticker) console.log("Installing dependencies (npm ci), about a minute");
+  if (!ticker) screen.write("Installing dependencies (npm ci), about a minute\n");
   const output = await run(
     log,
     process.env.npm_execpath ? [process.execPath, process.env.npm_execpath, "ci"] : ["npm", "ci"],
   );
   clearInterval(ticker);
-  if (ticker) process.stdout.write("\r");
+  if (ticker) screen.write("\r");
   if (output !== undefined || !isInstalled()) {
     const lines = (output ?? "npm ci succeeded, but node_modules does not match package-lock.json").split("\n");
     const last = lines.filter((line) => line.trim() !== "" && !/^npm (warn|notice)/.test(line)).slice(-ERROR_LINES);
     fail(`Installing dependencies failed:\n${last.join("\n")}\nLog: ${log}\nFix the cause and rerun.`);
   }
-  console.log(`ok       ${seconds().padStart(7)}  Installing dependencies`);
+  screen.write(`ok       ${seconds().padStart(7)}  Installing dependencies\n`);
 }
 
 /** Runs a command and logs its output. Resolves with the output if the command failed, else with undefined. */

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { cpus, homedir } from "node:os";
 import path from "node:path";
 import { buildProblems, isOnPath } from "../local/artifacts/requirements.cjs";
+import { unsuitableMachine } from "./unsuitable-machine.cjs";
 
 /** Minutes on two idle cores: of the builds, which up to eight cores shorten, and of the rest. */
 const MINUTES = { builds: 8, rest: 2 };
@@ -18,7 +19,7 @@ export function announceFirstStart(args) {
   console.log(`The first start builds a cluster: ${minutes} to ${2 * minutes} minutes on this machine.`);
   const missing = Object.entries(TOOLS).flatMap(([program, name]) => (isOnPath(program) ? [] : [name]));
   if (missing.length > 0) console.log(`It installs ${missing.join(", ")} from conda-forge into ${cacheDir}.`);
-  const problems = buildProblems(cacheDir).map(({ cause, fix }) => `- ${cause}. ${fix}.`);
-  if (problems.length > 0) console.error(["The embedded cluster cannot run on this machine:", ...problems].join("\n"));
+  const problems = buildProblems(cacheDir);
+  if (problems.length > 0) console.error(unsuitableMachine(problems));
   return problems.length === 0;
 }

@@ -9,6 +9,7 @@ import { connectCommand } from "./commands/connect.ts";
 import { downCommand } from "./commands/down.ts";
 import { help, overview } from "./commands/help.ts";
 import { kubectlCommand, pulumiCommand } from "./commands/passthrough.ts";
+import { renderCommand } from "./commands/render.ts";
 import { restoreCommand } from "./commands/restore.ts";
 import { searchCommand } from "./commands/search.ts";
 import { startCommand } from "./commands/start.ts";
@@ -56,8 +57,10 @@ async function main(command: string, args: readonly string[]): Promise<number> {
     print(overview);
     return command === "" ? 2 : 0;
   }
+  if (command === "render") return renderCommand(args);
   const run = commands[command];
-  if (run === undefined) throw new UsageError(`Unknown command "${command}": use ${Object.keys(commands).join(", ")}`);
+  if (run === undefined)
+    throw new UsageError(`Unknown command "${command}": use ${Object.keys(commands).join(", ")}, render`);
   const { help: wantsHelp, target: chosen, rest, monitoring, nodes } = parseArguments(command, args);
   if (wantsHelp) {
     print(help(command));

@@ -28,7 +28,13 @@ const npm = `require("fs").copyFileSync("package-lock.json", "node_modules/.pack
 const launcher = "tools/launcher";
 
 beforeEach(() => {
-  for (const file of ["bootstrap.mjs", "run-main.mjs", "first-start.mjs", "../local/artifacts/requirements.cjs"]) {
+  for (const file of [
+    "bootstrap.mjs",
+    "run-main.mjs",
+    "first-start.mjs",
+    "unsuitable-machine.cjs",
+    "../local/artifacts/requirements.cjs",
+  ]) {
     cpSync(path.join(checkout, launcher, file), path.join(folder, launcher, file));
   }
   write(path.join(launcher, "main.ts"), 'console.log("started");');
@@ -63,6 +69,7 @@ test("a first start says its time and all that is missing before it installs any
   expect(stdout).toMatch(/^The first start .* \d+ minutes .*\nIt installs Go, Java, Maven from conda-forge .*\n$/);
   // On another system than Debian, that is the only problem.
   expect(stderr).toMatch(/Not on PATH: apt-get, .*pip3|Use Debian 12/);
+  expect(stderr).toMatch(/npm run render .*\n.*npm start -- --context NAME\n$/);
   expect(status).toBe(1);
   expect(start("--context", "kind").stdout).toMatch(/^Installing dependencies/);
 });

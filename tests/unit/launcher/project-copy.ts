@@ -77,7 +77,11 @@ export class ProjectCopy {
       ...variables,
     };
     const main = this.path("tools", "launcher", "main.ts");
-    const { status, stdout, stderr } = spawnSync(process.execPath, [main, command, ...args], { encoding: "utf8", env });
+    const { status, stdout, stderr } = spawnSync(process.execPath, [main, command, ...args], {
+      encoding: "utf8",
+      env,
+      maxBuffer: Infinity,
+    });
     return { status, stdout, stderr };
   }
 }

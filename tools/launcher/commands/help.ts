@@ -33,6 +33,19 @@ installed or can be downloaded; otherwise builds the Kubernetes provider, and us
 tools/plugins/ for the others. "npm start" retries a failed download after twelve hours, or when you delete the directory
 failed-downloads in the cache.`,
 
+  render: `Usage: npm run --silent render [-- [--stack NAME] [--out DIR]]
+
+Prints the Kubernetes objects of a stack's first deployment as YAML, and checks them with the policy pack. It needs no
+cluster, Pulumi CLI, state or passphrase, and downloads nothing. The output is for review: its secrets are placeholders,
+and it must not be applied. Two runs give the same bytes, so a diff shows what a setting changes.
+
+A summary goes to standard error: the workloads, the images to mirror, what was left out, and the pack's verdict.
+The exit code is 1 for an invalid setting or a violation.
+
+  --stack NAME     read the settings from Pulumi.NAME.yaml (default "local")
+  --out DIR        write one file for each component into DIR, in place of those of an earlier run
+  --help           print this help`,
+
   status: `Usage: npm run status [-- [--context NAME | --state NAME] [--stack NAME]]
 
 Reports whether the cluster's servers and pods are ready, whether each store passes its own check, what operators say about
@@ -139,6 +152,7 @@ Values set here override Pulumi.STACK.yaml and are stored in .state. Pulumi's ow
 export const overview = `The data layer's commands. Each supports --help.
 
   start      deploys the data layer into an embedded cluster, or into a context of your kubeconfig
+  render     prints the objects that a stack would deploy, and checks them, without a cluster
   status     shows what runs, and what differs from the stack
   connect    opens a client of a store
   backups    lists the backups of all stores

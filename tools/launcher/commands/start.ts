@@ -1,10 +1,12 @@
 import path from "node:path";
+import { findNode } from "../../local/node/lifecycle.ts";
+import { obstacleToCluster } from "../cluster/machine.ts";
 import { prepare, type Environment } from "../pulumi/environment.ts";
 import { differenceFromProduction, readStackFile } from "../pulumi/stack-files.ts";
 import { up } from "../pulumi/stack.ts";
 import { connectionsIn } from "../pulumi/stores.ts";
-import { kubectlHint, type Target } from "../pulumi/target.ts";
-import { print } from "../terminal/print.ts";
+import { kubectlHint, stateDirectory, type Target } from "../pulumi/target.ts";
+import { print, printError } from "../terminal/print.ts";
 import { screenReporter } from "../terminal/report.ts";
 import { launcherLogs } from "../versions.ts";
 import { clientSecrets, storesTable } from "./stores-table.ts";
@@ -12,6 +14,12 @@ import { clientSecrets, storesTable } from "./stores-table.ts";
 /** `npm start`: brings up the cluster and the data layer; skips what is up to date. */
 export async function startCommand(target: Target): Promise<number> {
   const startedAt = Date.now();
+  const boots = target.context === undefined && findNode(stateDirectory(target.name)) === undefined;
+  const obstacle = boots ? await obstacleToCluster() : undefined;
+  if (obstacle !== undefined) {
+    printError(obstacle);
+    return 1;
+  }
   const report = screenReporter(path.join(launcherLogs, target.name));
   const environment = await prepare(target, report);
   reportSubstitutes(environment);

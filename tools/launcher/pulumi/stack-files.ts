@@ -15,10 +15,14 @@ const LOCAL_REGISTRY = "local.bana/";
 
 /** A stack configuration file. */
 export interface StackFile {
+  /** The environments of Pulumi ESC that the stack imports. */
+  readonly environment?: unknown;
   readonly config?: Readonly<Record<string, Mapping | string | undefined>>;
 }
 
-const projectFile = parse(readFileSync(path.join(checkout, "Pulumi.yaml"), "utf8")) as { readonly name: string };
+export const projectFile = parse(readFileSync(path.join(checkout, "Pulumi.yaml"), "utf8")) as StackFile & {
+  readonly name: string;
+};
 
 export const project = projectFile.name;
 

@@ -2,7 +2,18 @@
 import { UsageError } from "./usage-error.ts";
 
 /** The options that npm would keep. It has one of its own with the name `json`. */
-const names = ["context", "stack", "state", "monitoring", "nodes", "port-forward", "from", "into-existing", "keep"];
+const names = [
+  "context",
+  "stack",
+  "state",
+  "monitoring",
+  "nodes",
+  "port-forward",
+  "from",
+  "into-existing",
+  "keep",
+  "out",
+];
 
 /** Refuses an option with an empty value. */
 export function requireText(option: string, value: string | undefined): void {

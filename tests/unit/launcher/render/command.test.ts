@@ -1,0 +1,120 @@
+/** `npm run render` as a user types it, with no kubeconfig and no program on PATH. */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { stringify } from "yaml";
+import { parseManifest } from "../../../../components/operators/manifest.ts";
+import { sha256 } from "../../../../components/passwords/digest.ts";
+import { applyMergePatch, type Mapping } from "../../../../components/settings/merge-patch.ts";
+import { objectsOf } from "../../../../tools/launcher/render/objects.ts";
+import { someClients, someSearch, stackSettings } from "../../../../tools/pages/given-settings.ts";
+import { configurationOf, planOf, withManifests } from "../../golden/plan.ts";
+import { ProjectCopy } from "../project-copy.ts";
+
+const copy = new ProjectCopy();
+afterAll(() => copy.remove());
+
+function render(stack: string, changes: Mapping = {}, ...args: string[]) {
+  const sections = Object.entries(applyMergePatch(stackSettings(stack), changes));
+  const config = Object.fromEntries(
+    sections.map(([key, value]) => [key.includes(":") ? key : `bana-data-layer:${key}`, value]),
+  );
+  writeFileSync(copy.path(`Pulumi.${stack}.yaml`), stringify({ config }));
+  return copy.run("render", ["--stack", stack, ...args], { PATH: "" });
+}
+
+const accepted = { status: 0, stderr: expect.stringMatching(/The policy pack accepts .*\n$/) as unknown };
+
+describe("production with TLS, clients, search and the operators' manifests", () => {
+  const additions = {
+    tls: { mode: "required" },
+    clients: someClients,
+    search: someSearch,
+    postgresql: { maxConnections: 160 },
+  };
+  const operators: unknown = JSON.parse(
+    withManifests(configurationOf("production"))["bana-data-layer:operators"] ?? "",
+  );
+  const withKeys = (secretAccessKey: unknown) =>
+    render("production", {
+      ...additions,
+      operators,
+      objectStore: { credentials: { secret: null, accessKeyId: "AKIA1", secretAccessKey } },
+    });
+  const plan = () =>
+    planOf("production", {
+      ...additions,
+      objectStore: { credentials: { accessKeyId: "placeholder", secretAccessKey: "placeholder" } },
+    });
+  let result: ReturnType<typeof render>;
+  beforeAll(() => {
+    result = withKeys("hunter2");
+  });
+
+  test("has the objects that the stack's own program makes for an empty cluster", async () => {
+    expect(result).toMatchObject(accepted);
+    expect(result.stdout).toMatch(/^# .* for review only\. Do not apply it\.\n/);
+    expect(parseManifest(result.stdout)).toEqual(objectsOf((await plan()).resources).map(({ inputs }) => inputs));
+  });
+
+  test("has the same bytes in a second run, even if a secret is another one and encrypted", () => {
+    expect(withKeys({ secure: "v1:abc:def" })).toEqual(result);
+  });
+
+  test("has no key, no password, and no digest of a password", async () => {
+    const passwords = (await plan()).resources
+      .filter(({ type }) => type.endsWith(":RandomPassword"))
+      .map(({ name }) => `generated-${name}`);
+    expect(passwords.length).toBeGreaterThan(8);
+    const secrets = ["hunter2", "AKIA1", ...passwords].flatMap((text) => [text, btoa(text), sha256(text)]);
+    expect([...secrets, "-----BEGIN"].filter((text) => (result.stdout + result.stderr).includes(text))).toEqual([]);
+  });
+
+  test("has only Secrets whose data is not base64", () => {
+    const secrets = parseManifest(result.stdout).filter(({ kind }) => kind === "Secret");
+    expect(secrets.length).toBeGreaterThan(10);
+    for (const { data, stringData } of secrets)
+      expect([new Set(Object.values(data as object)), stringData]).toEqual([new Set(["<secret>"]), undefined]);
+  });
+});
+
+test("the summary has workloads and images, and names the manifests that were not downloaded", () => {
+  const result = render("local-production", { redis: { masters: 4, replicasPerMaster: 2, storage: "3Gi" } });
+  expect(result).toMatchObject(accepted);
+  expect(result.stderr).toMatch(/nx-broker\/nx-redis +12 +240m +768Mi +36Gi\n/);
+  expect(result.stderr).toMatch(/Images to mirror:\n[^]* {2}local\.bana\/go-cloudnative-pg:/);
+  expect(result.stderr).toMatch(/objects of CloudNativePG .* are missing/);
+});
+
+test("--out writes a file for each component, in which a password's rotation shows", () => {
+  const result = render("local", { redis: { passwordVersion: 2 } }, "--out", copy.path("out"));
+  expect(result).toMatchObject({ ...accepted, stdout: "" });
+  expect(readdirSync(copy.path("out"))).toEqual(expect.arrayContaining(["network.yaml", "nx-kafka.yaml"]));
+  expect(readFileSync(copy.path("out/nx-redis.yaml"), "utf8")).toMatch(/checksum\/password: <digest-of-.*-version-2>/);
+  expect(copy.states()).toEqual([]);
+});
+
+test.each([
+  [{ kafka: { storage: "2Gb" } }, "kafka.storage 2Gi"],
+  [{ nodePools: { stateful: { nodes: { count: 1, cpu: 1, memory: "1Gi" } } } }, "The declared nodes"],
+])("the settings %j are refused, and no object is printed", (changes, message) => {
+  expect(render("staging", changes)).toEqual({
+    status: 1,
+    stdout: "",
+    stderr: expect.stringContaining(message) as unknown,
+  });
+});
+
+test.each([["--stack=stagin"], ["--out="], ["--context=mine"]])("%s is a usage error", (option) => {
+  expect(copy.run("render", [option])).toMatchObject({ status: 2, stdout: "" });
+});
+
+test("violations of single objects and of the whole stack are named, and fail", () => {
+  // The settings refuse what the pack would, so this changes the program and the pack's configuration.
+  const pod = copy.path("components/kubernetes/pod.ts");
+  writeFileSync(pod, readFileSync(pod, "utf8").replace(/(readOnlyRootFilesystem.*)true/, "$1false"));
+  writeFileSync(copy.path("policies/mandatory.json"), JSON.stringify({ all: "mandatory" }));
+  const { status, stderr } = render("staging");
+  expect(stderr).toMatch(/Violation of read-only-root-filesystem:\n[^]*nx-redis/);
+  expect(stderr).toContain("Violation of network:");
+  expect(stderr).toMatch(/The policy pack rejects .*\n$/);
+  expect(status).toBe(1);
+});

@@ -1,0 +1,44 @@
+import path from "node:path";
+import { parseArgs } from "node:util";
+import { stacks } from "../pulumi/stack-files.ts";
+import { requireOneValue, requireText } from "../terminal/option-values.ts";
+import { print } from "../terminal/print.ts";
+import { UsageError } from "../terminal/usage-error.ts";
+import { folder, isPackage } from "../versions.ts";
+import { help } from "./help.ts";
+
+const options = {
+  stack: { type: "string", short: "s", default: "local" },
+  out: { type: "string" },
+  help: { type: "boolean", short: "h" },
+} as const;
+
+function parse(args: readonly string[]) {
+  try {
+    const { values, tokens } = parseArgs({ args: [...args], options, tokens: true });
+    requireOneValue(tokens);
+    requireText("stack", values.stack);
+    requireText("out", values.out);
+    return values;
+  } catch (error) {
+    throw new UsageError(`${(error as Error).message}\nSee: npm run render -- --help`);
+  }
+}
+
+/** `npm run render`. It has no target, because it uses neither a cluster nor a state. */
+export async function renderCommand(args: readonly string[]): Promise<number> {
+  const { stack, out, help: wantsHelp } = parse(args);
+  if (wantsHelp === true) {
+    print(help("render"));
+    return 0;
+  }
+  if (!stacks().includes(stack))
+    throw new UsageError(`There is no Pulumi.${stack}.yaml. Stacks: ${stacks().join(", ")}`);
+  // npm runs a script in the checkout's root, wherever the user has typed the command.
+  const directory = out && path.resolve((!isPackage && process.env["INIT_CWD"]) || ".", out);
+  // Paths in the settings start at the folder of the stack's file.
+  process.chdir(folder);
+  // The other commands should not wait for the whole program to load.
+  const { render } = await import("../render/render.ts");
+  return render(stack, directory);
+}

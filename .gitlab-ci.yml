@@ -1,32 +1,55 @@
-# Merge request: previews each stack with the mandatory policy pack, and shows the result in the request.
-# Default branch: previews, updates staging, and then production by hand.
+# Merge request: runs the quick tests, renders and previews each stack with the mandatory policy pack, and shows the result in the request.
+# Default branch: tests, previews, updates staging, and then production by hand.
 # Schedule: detects drift, that is changes to the clusters outside Pulumi.
 #
-# docs/ci.md has the variables of each environment. For another stack, copy the three jobs of staging.
+# docs/ci.md has the variables of each environment. For another stack, copy the four jobs of staging.
 workflow:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
 
-stages: [preview, update, drift]
+stages: [check, preview, update, drift]
 
 default:
   image:
     name: pulumi/pulumi-nodejs:3.280.0
     entrypoint: [""]
   before_script:
-    # The packages' install scripts need none of the credentials.
-    - env -u PULUMI_CONFIG_PASSPHRASE -u AWS_SECRET_ACCESS_KEY -u KUBECONFIG npm ci
+    # The packages' install scripts need none of the credentials. The image's npm 10 would also run those that
+    # `allowScripts` in package.json denies.
+    - env -u PULUMI_CONFIG_PASSPHRASE -u AWS_SECRET_ACCESS_KEY -u KUBECONFIG npx --yes npm@11.19.1 ci
     - npm run build --workspace policies
 
 variables:
   PULUMI_SKIP_UPDATE_CHECK: "true"
+
+# The jobs of this stage have no environment, and so no credentials. They also work in a fork.
+test:
+  stage: check
+  image: node:24
+  rules:
+    - if: $CI_PIPELINE_SOURCE != "schedule"
+  interruptible: true
+  script: npm test
+
+.render:
+  stage: check
+  image: node:24
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+  interruptible: true
+  script: npm run render -- --stack "$STACK" --out reports/rendered
+  artifacts:
+    when: always
+    access: developer
+    paths: [reports/rendered]
 
 # It also runs on the default branch: GitLab compares a request's findings with those of its target.
 .preview:
   stage: preview
   rules:
     - if: $CI_PIPELINE_SOURCE != "schedule"
+  needs: []
   interruptible: true
   environment: { name: preview/$STACK, action: verify }
   script: tools/ci/stack.sh preview "$STACK"
@@ -59,6 +82,10 @@ variables:
   environment: { name: drift/$STACK, action: verify }
   script: tools/ci/stack.sh drift "$STACK"
 
+render staging:
+  extends: .render
+  variables: { STACK: staging }
+
 preview staging:
   extends: .preview
   variables: { STACK: staging }
@@ -67,11 +94,15 @@ preview staging:
 update staging:
   extends: .update
   variables: { STACK: staging }
-  needs: [{ job: preview staging, artifacts: false }]
+  needs: [{ job: test, artifacts: false }, { job: preview staging, artifacts: false }]
 
 drift staging:
   extends: .drift
   variables: { STACK: staging }
+
+render production:
+  extends: .render
+  variables: { STACK: production }
 
 preview production:
   extends: .preview
@@ -81,7 +112,7 @@ preview production:
 update production:
   extends: .update
   variables: { STACK: production }
-  needs: [{ job: preview production, artifacts: false }, { job: update staging }]
+  needs: [{ job: test, artifacts: false }, { job: preview production, artifacts: false }, { job: update staging }]
   when: manual
   allow_failure: false
 

@@ -1,4 +1,4 @@
-# Pull request: previews every stack, with the policy pack as mandatory, and posts the preview as a comment.
+# Pull request: renders and previews every stack, with the policy pack as mandatory, and posts the preview as a comment.
 # Push to main: runs the tests, then updates the same stacks, production last, each after its environment's approval.
 # Every night, or by hand: detects drift, that is changes to the clusters outside Pulumi.
 #
@@ -28,6 +28,33 @@ jobs:
           names=$(.github/stacks.sh)
           echo "names=$names" >> "$GITHUB_OUTPUT"
           echo "before-production=$(echo "$names" | jq --compact-output '. - ["production"]')" >> "$GITHUB_OUTPUT"
+
+  # It needs no credentials, so it also checks pull requests from forks.
+  render:
+    if: github.event_name == 'pull_request'
+    needs: stacks
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        stack: ${{ fromJSON(needs.stacks.outputs.names) }}
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
+        with:
+          node-version-file: .nvmrc
+          cache: npm
+      - run: npm ci
+      - run: npm run render -- --stack "$STACK" --out reports/rendered
+        env:
+          STACK: ${{ matrix.stack }}
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: rendered-${{ matrix.stack }}
+          path: reports/rendered
 
   preview:
     # Pull requests from forks get no secrets.

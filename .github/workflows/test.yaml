@@ -1,5 +1,5 @@
-# Pull requests and main: `npm test`, and the start of a production layer.
-# Every night, or by hand: each suite, and the default images on kind.
+# Pull requests and main: the tests of .ci/run, in parallel jobs.
+# Every night, or by hand: each suite, the default images on kind, and Pulumi's newest SDK.
 name: Test
 on:
   pull_request:
@@ -22,7 +22,7 @@ jobs:
   runs:
     runs-on: ubuntu-latest
     outputs:
-      words: ${{ steps.suites.outputs.words || '["", "e2e production provision"]' }}
+      words: ${{ steps.suites.outputs.words || '["", "lint unit-slow linters", "integration", "e2e core", "e2e production-gate"]' }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
@@ -44,6 +44,10 @@ jobs:
       image: debian:12
       options: --privileged --cgroupns=host
     timeout-minutes: 90
+    env:
+      # The jobs build different things, and only the first one can save a key. The nightly suites use the keys of the two
+      # end-to-end jobs, because forty caches would not fit into a repository's quota.
+      BUILDS: ${{ startsWith(matrix.words, 'e2e production') && 'production' || startsWith(matrix.words, 'e2e') && 'local' || matrix.words || 'quick' }}
     steps:
       # What docs/quickstart.md requires.
       - run: |
@@ -69,8 +73,8 @@ jobs:
           path: |
             ~/.cache/bana-data-layer
             ~/go/pkg/mod
-          key: start-${{ hashFiles('tools/local/**', 'tools/launcher/go/**', 'package-lock.json') }}
-          restore-keys: start-
+          key: start-${{ env.BUILDS }}-${{ hashFiles('tools/local/**', 'tools/launcher/go/**', 'package-lock.json') }}
+          restore-keys: start-${{ env.BUILDS }}-
       - run: npm test -- ${{ matrix.words }}
         env:
           # The definitions for Strimzi's objects.
@@ -81,6 +85,27 @@ jobs:
           name: logs-${{ strategy.job-index }}
           path: .state/**/*.log
           include-hidden-files: true
+
+  # The layer and the pack use internals of the SDK, and a program that imports them may have any later version of it.
+  newest-sdk:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
+        with:
+          node-version-file: .nvmrc
+          cache: npm
+      - run: npm ci
+      - run: npm install --no-save @pulumi/pulumi@latest
+      - run: node --print 'require("./node_modules/@pulumi/pulumi/package.json").version'
+      # `npm test` would install the pinned version again.
+      - run: npx jest tests/integration/workarounds tests/unit/program/installed tests/unit/program/startup tests/unit/launcher/render
+      - if: ${{ !cancelled() }}
+        run: npx jest --config policies/jest.config.mjs policies/tests/server
 
   kind:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

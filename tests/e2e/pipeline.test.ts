@@ -123,8 +123,8 @@ test("a refused setting fails a request with its fix, and leaves no report that 
   expect(findings).toBeNull();
 });
 
-test("the schedule passes until somebody changes the cluster", async () => {
-  await user.type("git checkout --quiet .");
+test("the schedule passes until somebody changes the cluster, also with a change that awaits its update", async () => {
+  await setting("pgbouncer.queryWaitTimeout", "78");
   green(await job("drift staging", "schedule"));
   await kubectl([
     "label",
@@ -136,6 +136,7 @@ test("the schedule passes until somebody changes the cluster", async () => {
   const { code, log } = await job("drift staging", "schedule");
   expect(code).not.toBe(0);
   expect(log).toContain("nx-pgbouncer");
+  expect(log).toContain(`git checkout ${(await user.type("git rev-parse HEAD")).trim()}`);
 });
 
 test("no log or artifact has a password or a token", async () => {

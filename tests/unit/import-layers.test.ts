@@ -34,7 +34,7 @@ const layers = [
   ["tools/launcher/pulumi", "tools/launcher/backups"],
   ["tools/launcher/status", "tools/launcher/render"],
   ["tools/launcher/commands"],
-  ["tools/launcher/main.ts"],
+  ["tools/launcher/main.ts", "tools/ci"],
 ];
 
 const folders = layers.flat().sort((a, b) => b.length - a.length);

@@ -10,7 +10,7 @@ const inCheckout = (file: string) => path.join(import.meta.dirname, "../..", fil
 const folder = mkdtempSync(path.join(tmpdir(), "bana-pipelines-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("GitLab's file passes its schema, and updates a stack one at a time, after its preview, production by hand", () => {
+test("GitLab's file passes its schema, and updates a stack one at a time, after the tests and its preview, production by hand", () => {
   copyFileSync(inCheckout(".gitlab-ci.yml"), path.join(folder, ".gitlab-ci.yml"));
   const program = inCheckout("node_modules/.bin/gitlab-ci-local");
   const options = { cwd: folder, encoding: "utf8", stdio: "pipe", env: { ...process.env, GCL_HOME: folder } } as const;
@@ -25,7 +25,7 @@ test("GitLab's file passes its schema, and updates a stack one at a time, after 
     resource_group: "$STACK",
     interruptible: false,
     environment: { name: "$STACK" },
-    needs: [`preview ${STACK}`, ...needs].map((job) => ({ job })),
+    needs: ["test", `preview ${STACK}`, ...needs].map((job) => ({ job })),
   });
   expect(jobs).toMatchObject({
     "update staging": update("staging"),
@@ -33,6 +33,13 @@ test("GitLab's file passes its schema, and updates a stack one at a time, after 
     "preview production": { variables: { STACK: "production" }, environment: { name: "preview/$STACK" } },
     "drift production": { variables: { STACK: "production" }, environment: { name: "drift/$STACK" } },
   });
+  // Credentials are scoped to environments.
+  for (const job of ["test", "render staging", "render production"]) {
+    expect(jobs[job]).toMatchObject({
+      script: [expect.stringMatching(job === "test" ? /^npm test$/ : /^npm run render /)],
+    });
+    expect(jobs[job]).not.toHaveProperty("environment");
+  }
 }, 60_000);
 
 test.each(["preview", "up", "drift"])("GitHub's job %s runs the same script, and Pulumi in no other way", (job) => {
@@ -60,32 +67,4 @@ test.each([
   expect(comment.match(/^\S.*/gm)).toEqual(["Preview:"]);
   expect(comment).toMatch(/Resources:\n$/);
   expect(comment.length).toBeLessThan(65_536);
-});
-
-test.each([
-  [
-    {
-      changeSummary: {},
-      steps: [
-        { op: "update", urn: "a::pulumi:providers:kubernetes::cluster" },
-        { op: "refresh", urn: "b" },
-      ],
-    },
-    0,
-    "is as the stack",
-  ],
-  [
-    { changeSummary: {}, steps: [{ op: "update", urn: "a$kubernetes:core/v1:Service::nx-redis" }] },
-    1,
-    "update kubernetes:core/v1:Service nx-redis",
-  ],
-  [{ diagnostics: [{ severity: "error", message: "field conflict" }] }, 1, "field conflict"],
-  [{}, 1, "could not be compared"],
-])("the drift job's verdict on %j is %i", (preview, code, text) => {
-  const script = new URL("../../tools/ci/drift.mjs", import.meta.url).pathname;
-  const { status, stdout } = spawnSync(process.execPath, [script], {
-    input: JSON.stringify(preview),
-    encoding: "utf8",
-  });
-  expect([status, stdout]).toEqual([code, expect.stringContaining(text)]);
 });

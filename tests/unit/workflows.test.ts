@@ -51,11 +51,21 @@ test("only steps that run Pulumi see its token and its passphrase", () => {
   expect(new Set(steps.filter(runsPulumi).map(seesPulumisSecrets))).toEqual(new Set([true]));
 });
 
-test("the kubeconfig is written when all packages are installed", () => {
-  const readers = actions.map(({ runs }) =>
-    runs.steps.map((step) => JSON.stringify(step).includes("inputs.kubeconfig")),
+test("no job installs packages or runs another's action once it has a kubeconfig", () => {
+  const expanded = (step: Step) =>
+    step.uses?.startsWith("./") ? (read(`../${step.uses}/action.yaml`) as Action).runs.steps : [step];
+  const jobs = workflows.flatMap(([, { jobs }]) =>
+    Object.values(jobs).map(({ steps = [] }) => steps.flatMap(expanded)),
   );
-  expect(readers).toEqual([[false, false, false, false, true]]);
+  const withCluster = jobs.filter((steps) => steps.some(runsPulumi));
+  expect(withCluster).not.toEqual([]);
+  for (const steps of withCluster) {
+    const written = steps.findIndex((step) => /(inputs|secrets)\.kubeconfig/i.test(JSON.stringify(step)));
+    expect(written).toBeGreaterThanOrEqual(0);
+    expect(steps.slice(written).filter(({ uses, run = "" }) => uses !== undefined || /\bnp[mx]\b/.test(run))).toEqual(
+      [],
+    );
+  }
 });
 
 test("pull requests from forks get no secrets, and tokens may only read unless a job says more", () => {

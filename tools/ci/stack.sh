@@ -10,7 +10,7 @@ Usage: tools/ci/stack.sh preview|up|drift STACK
   preview  previews the stack with the mandatory policy pack, and writes into reports/:
            preview.txt (Pulumi's output), changes.json (its counts) and code-quality.json (the pack's findings)
   up       previews the stack in the same way, and updates it if that passes
-  drift    names the objects that differ from the stack, and fails if there are any
+  drift    names the objects that differ from the stack's last update, and fails if there are any
 END
 }
 
@@ -60,5 +60,5 @@ case $command in
   preview) preview "$@" ;;
   # Never with --skip-preview: during an update, stack policies run only when the resources exist.
   up) pulumi up --yes "$@" $pack ;;
-  drift) pulumi preview --refresh --run-program --json "$@" | node tools/ci/drift.mjs ;;
+  drift) node tools/ci/drift.ts "$stack" ;;
 esac

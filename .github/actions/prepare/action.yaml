@@ -11,8 +11,9 @@ runs:
       with:
         node-version: 22
         cache: npm
+    # Node 22 has npm 10, which would also run the install scripts that `allowScripts` in package.json denies.
     - shell: sh
-      run: npm ci
+      run: npx --yes npm@11.19.1 ci
     - shell: sh
       run: npm run build --workspace policies
     # Without a command, it only installs Pulumi.

@@ -1,0 +1,66 @@
+/**
+ * `stack.sh drift`: compares the cluster with the stack's state, as `npm run status` does. It does not run the program,
+ * because the checkout may have commits that nobody has approved for this stack yet.
+ */
+import { execFileSync } from "node:child_process";
+import { openClusterApi } from "../../components/cluster/api.ts";
+import { shellWord } from "../../components/settings/shell-word.ts";
+import { driftLines, findDrift } from "../launcher/drift/drift.ts";
+import type { ExportedState } from "../launcher/drift/exported-state.ts";
+import { print, printError } from "../launcher/terminal/print.ts";
+
+/** An entry of `pulumi stack history`, which begins with the newest. */
+interface Operation {
+  readonly kind: string;
+  readonly environment?: Readonly<Record<string, string>> | null;
+}
+
+function read(stack: string, ...args: string[]): unknown {
+  const words = ["stack", ...args, "--stack", stack, "--non-interactive"];
+  return JSON.parse(
+    execFileSync("pulumi", words, { encoding: "utf8", maxBuffer: Infinity, stdio: ["ignore", "pipe", "inherit"] }),
+  );
+}
+
+function advice(stack: string): string {
+  const history = read(stack, "history", "--json", "--page-size=100") as readonly Operation[];
+  const last = history.find(({ kind }) => kind === "update")?.environment;
+  const commit = last?.["git.head"];
+  return [
+    "The cluster was changed outside Pulumi. Repair it from the commit of the last update, because later ones may await approval:",
+    commit
+      ? `  git checkout ${shellWord(commit)}`
+      : "  Check out that commit first. The stack's history does not name it.",
+    ...(last?.["git.dirty"] === "true"
+      ? ["  That update had uncommitted changes, so read the preview with care."]
+      : []),
+    `  npm ci && PULUMI_K8S_ENABLE_PATCH_FORCE=true pulumi up --refresh --run-program --stack ${shellWord(stack)}`,
+  ].join("\n");
+}
+
+async function main(stack: string): Promise<number> {
+  const state = read(stack, "export", "--show-secrets") as ExportedState;
+  const provider = state.deployment.resources?.find(({ type }) => type === "pulumi:providers:kubernetes");
+  if (provider === undefined) {
+    print(`Stack ${stack} has not been deployed, so there is nothing to compare.`);
+    return 0;
+  }
+  // The state's path of the kubeconfig is that of another runner, so only its context is used.
+  const api = openClusterApi({ context: String(provider.inputs?.["context"]) });
+  await api.checkAccess();
+  const lines = driftLines(await findDrift(api, { state, withSecrets: () => Promise.resolve(state) }));
+  if (lines.length === 0) {
+    print("The cluster is as the stack's last update left it.");
+    return 0;
+  }
+  print(lines.join("\n"));
+  print(advice(stack));
+  return 1;
+}
+
+process.exitCode = await main(process.argv[2] ?? "").catch((error: Error) => {
+  printError(
+    `The check for drift did not finish: ${error.message}\ndocs/ci.md lists the variables and rights that it needs.`,
+  );
+  return 1;
+});

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { stringify } from "yaml";
 import { parseManifest } from "../../../../components/operators/manifest.ts";
 import { sha256 } from "../../../../components/passwords/digest.ts";
+import { programFile, workerProgram } from "../../../../components/search/program.ts";
 import { applyMergePatch, type Mapping } from "../../../../components/settings/merge-patch.ts";
 import { objectsOf } from "../../../../tools/launcher/render/objects.ts";
 import { someClients, someSearch, stackSettings } from "../../../../tools/pages/given-settings.ts";
@@ -46,6 +47,8 @@ describe("production with TLS, clients, search and the operators' manifests", ()
     });
   let result: ReturnType<typeof render>;
   beforeAll(() => {
+    // The workers' program names the paths of its libraries, which are other ones in the copy.
+    writeFileSync(copy.path("components/search", programFile), workerProgram().compressed);
     result = withKeys("hunter2");
   });
 

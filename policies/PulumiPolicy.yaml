@@ -1,4 +1,4 @@
 description: Restricted Pod Security and default-deny networking for any stack
 runtime: nodejs
-version: 0.6.0
+version: 0.7.0
 main: bin/pack.js

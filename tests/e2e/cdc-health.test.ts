@@ -91,6 +91,16 @@ test("capture is healthy while changes get through", async () => {
   }, deadline);
 });
 
+test("a notice leaves status green, and ends when its command has sent the table", async () => {
+  await sql(primary, `alter table ${table} add currency text default 'VND'`);
+  const { code, problems } = await status();
+  expect(code).toBe(0);
+  expect(problems).toContain(`notice: copies of ${table} are out of date`);
+  await sql(primary, /--command '(.*)'/.exec(problems)?.[1] ?? "");
+  await eventually(() => expect(events.lines.at(-1)?.after).toEqual({ id: 1, note: "", currency: "VND" }), deadline);
+  await captureIsHealthy();
+});
+
 test("tables that join later are told, and the command that status prints sends their rows", async () => {
   const withKey = ["crm.accounts", "crm.contacts"];
   const tables = [...withKey, "crm.letters", "crm.notes", "crm.tags", "crm.visits"];

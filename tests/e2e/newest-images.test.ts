@@ -75,9 +75,9 @@ test("on PostgreSQL 18, generated columns block no update that they need not", a
     create table sale.virtual (id int, twice int generated always as (id * 2));
     insert into sale.stored values (1); insert into sale.virtual values (1); update sale.stored set id = 2`);
   expect(await problems()).toContain("PostgreSQL refuses to update or delete rows of sale.virtual,");
-  await onPrimary(
-    "alter table sale.virtual add primary key (id); update sale.virtual set id = 2; call debezium.send_tables()",
-  );
+  await onPrimary("alter table sale.virtual add primary key (id); update sale.virtual set id = 2");
+  expect(await problems()).toContain("the message keys of a table changed");
+  await onPrimary("call debezium.send_tables(); delete from debezium.lost_slot");
   await eventually(async () => expect(await problems()).toBe(""), { timeout: 180 });
   await startApplication();
   for (const table of ["stored", "virtual"]) {

@@ -40,7 +40,7 @@ call pg_temp.define_view('debezium.planned_request', $$
   select r.id, r.table_id, r.is_held, r.is_blocking, r.filter, r.surrogate_key, r.failures, r.due_at, r.ticket, r.ended_at,
          t.name, regexp_replace(t.name, '[[:punct:]]', '\\\&', 'g') as pattern,
          r.is_blocking or r.failures >= 3 or t.name !~ '^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$'
-         or not exists (select from unnest(debezium.with_descendants(array[r.table_id])) part where pg_relation_filenode(part) is not null)
+         or not exists (select from unnest(debezium.with_descendants(array[r.table_id::oid])) part where pg_relation_filenode(part) is not null)
          or exists (select from pg_attribute where attrelid = r.table_id and attgenerated <> '' and not attisdropped) or not coalesce((
            select r.surrogate_key is not null
                   or bool_and(a.atttypid = any ('{int2,int4,int8,numeric,text,varchar,bpchar,uuid,bool,date,timestamp,timestamptz}'::regtype[]))

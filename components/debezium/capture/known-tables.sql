@@ -128,7 +128,7 @@ begin
   for change in
     with entry as (delete from debezium.table_change returning *),
     compared (table_id) as (
-      select table_id from entry
+      select table_id::oid from entry
       union select id::oid from debezium.known_table where all_tables and id is not null
       union select id::oid from debezium.known_partition where all_tables
       union select unnest(debezium.all_tables()) where all_tables

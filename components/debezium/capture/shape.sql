@@ -51,12 +51,12 @@ $$);
 create table if not exists debezium.table_change (
   id bigint generated always as identity primary key,
   began timestamptz not null default now(), -- This identifies the transaction.
-  table_id oid not null,
+  table_id regclass not null,
   has_rows boolean,
   is_created boolean not null default false,
   -- The table's shape after the statement. A dropped table has no name and no root. `columns` is null if the shape is unknown.
   name text,
-  root oid,
+  root regclass,
   columns text[],
   filled text[],
   key text[],

@@ -39,6 +39,6 @@ begin
 end $$;
 
 create or replace trigger take_signal before insert on debezium.signal for each row
-  when (new.type in ('execute-snapshot', 'stop-snapshot', 'resume-snapshot')
+  when (new.type::text in ('execute-snapshot', 'stop-snapshot', 'resume-snapshot')
         and current_setting('debezium.is_own_signal', true) is distinct from 'on')
   execute function debezium.take_signal();

@@ -50,6 +50,6 @@ export async function expectOneRestart(update: () => Promise<unknown>): Promise<
   await update();
   const started = (await scheduledPods()).filter(({ uid }) => !earlier.has(uid)).map(({ name }) => serverOf(name));
   const count = (names: readonly string[], server: string) => names.filter((name) => name === server).length;
-  expect(started).toContain("nx-redis-0");
+  expect(started).toContain("nx-debezium");
   expect(servers.filter((server) => count(started, server) > count(servers, server))).toEqual([]);
 }

@@ -54,3 +54,15 @@ test("an open gap, pending requests and identities survive the upgrade, and wron
   database.prepareCapture();
   expect([await problems(), await notices()]).toEqual([[expect.stringContaining("are being sent")], []]);
 });
+
+// docs/move-postgresql.md compares the checksums of these two dumps.
+test("a superuser's dump is restored exactly, with the DDL statements that nobody has evaluated yet", async () => {
+  await migrate("create table sale.t as select 1 as id; alter table sale.t add note text default ''");
+  await superuser("create database moved");
+  const { primary } = database.pair;
+  const shell = (command: string) => primary.run("env", "PGUSER=postgres", "sh", "-c", command);
+  const dump = (name: string) => shell(`pg_dump --restrict-key=same ${name}`).output.split("\n").sort();
+  expect(shell("pg_dump nx_seller_core | psql -q -o /dev/null moved")).toEqual({ code: 0, output: "" });
+  expect(dump("moved")).toEqual(dump("nx_seller_core"));
+  expect(primary.sql("select debezium.open_gaps(); select name from debezium.notice", "moved")).toBe("0\nsale.t");
+});

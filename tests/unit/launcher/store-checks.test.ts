@@ -52,3 +52,12 @@ test("several checks are one list, in their order, each in its namespace or the 
   expect(calls).toMatch(/--namespace nx-search deployment\/nx-debezium .*echo one/);
   expect(calls).toMatch(/--namespace nx-persistent deployment\/nx-debezium .*echo two/);
 });
+
+test("notices come after all problems, also from a check that succeeds, and hide no error", async () => {
+  const notice = "echo 'notice: old copies'";
+  expect(await problems([checkThat(notice), checkThat("echo one; exit 1")])).toEqual(["one", "notice: old copies"]);
+  expect(await problems(checkThat(`${notice}; echo broken >&2; exit 1`))).toEqual([
+    "its check failed: broken",
+    "notice: old copies",
+  ]);
+});

@@ -16,6 +16,7 @@ export interface Stack {
   readonly hasOldDebezium: boolean;
 }
 
+const restarted = "Debezium restarted during a blocking snapshot";
 const ofDebezium = ["--namespace=nx-search", "--selector=app.kubernetes.io/name=debezium"];
 
 async function workers(): Promise<Named[]> {
@@ -67,7 +68,7 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     await copies.areInKafka();
     return eventually(async () => {
       const found = await problems();
-      expect(found).toMatch(/^(at .* Deletes in .*\n?)?(change data capture has got .*)?$/);
+      expect(found).toMatch(/^(at .* Deletes in .*\n?)*(change data capture has got .*)?$/);
       return found;
     }, deadline);
   }
@@ -79,14 +80,14 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
   }
 
   /** `status` names the table, and its remedy works as printed. */
-  async function expectGap(cause: string): Promise<void> {
-    const [problem = ""] = (await settled()).split("\n");
-    expect(problem).toContain(cause);
+  async function expectGap(cause: string | RegExp): Promise<void> {
+    const gaps = (await settled()).split("\n").filter((line) => line.startsWith("at "));
+    expect(gaps).toContainEqual(expect.stringMatching(cause));
     const { code, stdout } = await tryLaunch(["status"]);
     expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringContaining(large) as string });
     expect(await sql("set role pg_monitor; select debezium.open_gaps() > 0")).toBe("t");
-    await copies.emptyThoseIn(problem);
-    await follow(problem);
+    await copies.emptyThoseIn(gaps.join());
+    for (const gap of gaps) await follow(gap);
     await expectEqualAndGreen();
   }
 
@@ -135,7 +136,7 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     "a dropped position sends all": () => halfway(() => changeOffsets("DELETE")),
   };
 
-  const blocking = hasOldDebezium ? "Debezium" : undefined;
+  const blocking = hasOldDebezium ? restarted : undefined;
   /** The last member is the cause that `status` names. Without one, no person is needed. */
   const cases: readonly (readonly [keyof typeof ways, keyof typeof interruptions, string?])[] = [
     ["a call sends tables", "the pod is deleted"],
@@ -159,7 +160,11 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     await sql(fillLarge);
   });
 
-  test.each(cases.map(([way, interruption, cause]) => ({ way, interruption, cause })))(
+  // Every case runs with the newer Debezium. Version 3.0 repeats one restart and one failure of each snapshot method.
+  const repeated = ["the pod is deleted", "a column is dropped", "a later table loses a column"];
+  const chosen = cases.filter(([, interruption]) => !hasOldDebezium || repeated.includes(interruption));
+
+  test.each(chosen.map(([way, interruption, cause]) => ({ way, interruption, cause })))(
     "$way, and $interruption",
     async ({ way, interruption, cause }) => {
       await copies.areInKafka();
@@ -205,24 +210,26 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     await expectGap("a table was captured again");
   });
 
-  test("a new prefix needs no person, and the way back to the former one is a gap", async () => {
-    await configure("debezium.topicPrefix", `other_${Date.now()}`);
-    await pulumi("up", "--yes", "--skip-preview");
-    expect(await settled()).toBe("");
-    await unset("debezium.topicPrefix");
-    await pulumi("up", "--yes", "--skip-preview");
-    await expectGap("took up a position of the topics nx_seller_core.*");
-  });
+  if (!hasOldDebezium)
+    test("a new prefix needs no person, and the way back to the former one is a gap", async () => {
+      await configure("debezium.topicPrefix", `other_${Date.now()}`);
+      await pulumi("up", "--yes", "--skip-preview");
+      expect(await settled()).toBe("");
+      await unset("debezium.topicPrefix");
+      await pulumi("up", "--yes", "--skip-preview");
+      await expectGap("took up a position of the topics nx_seller_core.*");
+    });
 
-  test("a position from another database is named, and dropping it helps", async () => {
-    const lsn = 2 ** 44;
-    const offset = { lsn, lsn_proc: lsn, lsn_commit: lsn, ts_usec: 1e15 };
-    await changeOffsets("PATCH", { offsets: [{ partition: { server: "nx_seller_core" }, offset }] });
-    await copies.write();
-    await says("position is from another database");
-    await changeOffsets("DELETE");
-    await expectGap("read all tables anew");
-  });
+  if (!hasOldDebezium)
+    test("a position from another database is named, and dropping it helps", async () => {
+      const lsn = 2 ** 44;
+      const offset = { lsn, lsn_proc: lsn, lsn_commit: lsn, ts_usec: 1e15 };
+      await changeOffsets("PATCH", { offsets: [{ partition: { server: "nx_seller_core" }, offset }] });
+      await copies.write();
+      await says("position is from another database");
+      await changeOffsets("DELETE");
+      await expectGap("read all tables anew");
+    });
 
   if (!hasOldDebezium) return;
   test("a deadlock before a blocking snapshot ends without a person, and its gap is reported", async () => {
@@ -232,6 +239,6 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     await openGate();
     const logs = ["logs", ...ofDebezium, "--previous", "--tail=50"];
     await eventually(async () => expect(await kubectl(logs)).toContain("a blocking snapshot did not begin"), deadline);
-    await expectGap("Debezium");
+    await expectGap(restarted);
   });
 }

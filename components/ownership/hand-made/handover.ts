@@ -2,11 +2,14 @@
  * Lets the layer's connector go on where a hand-made one stops. It cannot read the former slot, because PostgreSQL looks a publication up as
  * of the time of each change. So the new publication and slot come first, and the former connector must get past them before anything changes.
  */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { ClusterApi } from "../../cluster/api.ts";
 import type { Place } from "../../cluster/exec.ts";
 import { until } from "../../cluster/until.ts";
 import { log, Refusal } from "../../contract/messages.ts";
 import { captureNames } from "../../contract/names.ts";
+import { fill } from "../../kubernetes/config-files.ts";
 import { askWorker, positionIn, type ConnectorConfig } from "./connectors.ts";
 import type { FormerCapture } from "./facts.ts";
 import { inDatabase, sqlText } from "./former-capture.ts";
@@ -17,25 +20,13 @@ const patience = { timeoutMs: 5 * 60_000, pollMs: 2000 };
 const { publication, slot } = captureNames;
 const ofSlot = (name: string) => `from pg_replication_slots where slot_name = ${sqlText(name)}`;
 const dropSlot = `select from (select pg_drop_replication_slot(slot_name) ${ofSlot(slot)}) dropped`;
-const idsOf = ({ kept }: FormerCapture) => `'{${kept.map(({ id }) => id).join()}}'::oid[]`;
+const slotsOf = (former: FormerCapture) => ({ slot: sqlText(slot), formerSlot: sqlText(former.slot) });
 
-/** Only tables that are published already: without a replica identity, any other would refuse updates. cdc.sql adds the rest. */
-const createPublication = (former: FormerCapture) => `do $$ begin
-  if not exists (select from pg_publication where pubname = '${publication}') then
-    execute 'create publication ${publication}' || coalesce(
-      (select ' for table ' || string_agg('only ' || oid::regclass, ', ') from pg_class where oid = any (${idsOf(former)})), ''
-    ) || ' with (publish_via_partition_root = true)';
-  end if;
-end $$`;
-
-/** The LSN of the last captured change before the new slot, among those that the former one has not confirmed. */
-const lastChange = (former: FormerCapture) => [
-  `select from pg_copy_logical_replication_slot(${sqlText(former.slot)}, 'nx_takeover', true, 'test_decoding')`,
-  `select lsn - '0/0' from pg_logical_slot_peek_changes('nx_takeover', (select confirmed_flush_lsn ${ofSlot(slot)}), null) with ordinality
-    where substring(data from '^table (.+?): (?:INSERT|UPDATE|DELETE):') in (
-      select oid::regclass::text from pg_class where coalesce(pg_partition_root(oid), oid) = any (${idsOf(former)})
-    ) order by ordinality desc limit 1`,
-];
+/** An SQL file of handover/, filled with these literals and with the tables that the former connector captured. */
+function program(file: string, { kept }: FormerCapture, literals: Readonly<Record<string, string>>): string {
+  const tables = `'{${kept.map(({ id }) => id).join()}}'::oid[]`;
+  return fill(readFileSync(join(import.meta.dirname, "handover", file), "utf8"), { ...literals, tables });
+}
 
 /**
  * Creates the new publication and slot, and waits until Kafka has every earlier change from the former connector.
@@ -62,9 +53,10 @@ export async function beginHandover(
   await log.info(`waiting until the connector ${connector} has reached the new replication slot`);
   try {
     const create = `select lsn - '0/0' from pg_create_logical_replication_slot('${slot}', 'pgoutput', false, false, true)`;
-    const start = Number(await sql("create the new replication slot", dropSlot, createPublication(former), create));
+    const publish = program("create-publication.sql", former, { publication: sqlText(publication) });
+    const start = Number(await sql("create the new replication slot", dropSlot, publish, create));
     // In an idle database the connector never gets a later change.
-    const last = await sql("find its last captured change", ...lastChange(former));
+    const last = await sql("find its last captured change", program("last-change.sql", former, slotsOf(former)));
     const behind = async () => {
       const position = positionIn(await api.execute(worker, { purpose: "name its position", argv: offsets })) ?? 0;
       return last === "" || position === Number(last) || position >= start ? undefined : "it is stopped, or far behind";
@@ -80,23 +72,6 @@ export async function beginHandover(
   }
 }
 
-/** Runs once: from then on the database has a heartbeat, and counts as one that Debezium has read. */
-const takePosition = (former: FormerCapture) => `do $$
-declare
-  others constant regclass[] := array(select id from debezium.declared_table where id::oid <> all (${idsOf(former)}));
-  reached constant pg_lsn := (select confirmed_flush_lsn ${ofSlot(former.slot)});
-begin
-  if exists (select from debezium.heartbeat) then
-    return;
-  end if;
-  perform pg_replication_slot_advance(slot_name, reached) ${ofSlot(slot)} and confirmed_flush_lsn < reached;
-  update debezium.reader set prefix = ${sqlText(former.prefix)};
-  insert into debezium.heartbeat default values;
-  if others <> '{}' then
-    call debezium.send_tables(variadic others);
-  end if;
-end $$`;
-
 export interface NewConnector {
   readonly name: string;
   readonly config: ConnectorConfig;
@@ -110,8 +85,9 @@ export async function endHandover(
   former: FormerCapture,
   { name, config, worker, primary }: NewConnector,
 ): Promise<void> {
+  const takePosition = program("take-position.sql", former, { ...slotsOf(former), prefix: sqlText(former.prefix) });
   // Debezium takes the change at its position for one that it has sent, and no record begins one byte earlier.
-  const argv = inDatabase(takePosition(former), `select confirmed_flush_lsn - '0/1' ${ofSlot(slot)}`);
+  const argv = inDatabase(takePosition, `select confirmed_flush_lsn - '0/1' ${ofSlot(slot)}`);
   const lsn = Number(await api.execute(primary, { purpose: "take the former connector's position", argv }));
   const ask = (path: string, method = "GET", body?: object) => {
     const data = body ? ["--header", "Content-Type: application/json", "--data", JSON.stringify(body)] : [];

@@ -80,6 +80,9 @@ begin
                                     when kind = 'routine' then 'f'
                                     when kind = 'type' then 'T' end::"char"
        and granted.grantee <> object.application
+       -- Change data capture must not read a partition by its own name, and its trigger may have run already.
+       and not (pg_get_userbyid(granted.grantee) = 'cdc_user' and kind like '%table'
+                and exists (select from pg_class where oid = object.objid and relispartition))
      group by granted.grantee, granted.is_grantable
   loop
     execute format(

@@ -52,6 +52,16 @@ describe("the triggers", () => {
     expect(await valueOf("select count(*) from data_layer.foreign_owned")).toBe("0");
   });
 
+  test("do not let change data capture read a superuser's partition by its own name", async () => {
+    await superuser.query(
+      "create table public.events (id int) partition by list (id); create table public.part partition of events default",
+    );
+    expect([await rightsOn("public.events", "cdc_user"), await rightsOn("public.part", "cdc_user")]).toEqual([
+      read,
+      null,
+    ]);
+  });
+
   test("fire during a load in replica mode", async () => {
     await superuser.query("set session_replication_role = replica; create table sale.documents as select 1 as id");
     expect(await valueOf("select tableowner from pg_tables where tablename = 'documents'")).toBe(application);

@@ -3,7 +3,6 @@ import { exec, kubectl, type Named } from "../e2e/support/kubernetes.ts";
 import { hosts, loginEnvironment, passwordOf, primary, sql } from "../e2e/support/postgresql.ts";
 import { bare, withBareServers } from "./bare.ts";
 import { withClient } from "./client.ts";
-import { createTable } from "./create-table.ts";
 import { inTurns, type Measurement, throughput } from "./measure.ts";
 
 const rounds = 3;
@@ -23,17 +22,12 @@ const transactions = (clients: number): string[] => [
   "--no-vacuum",
 ];
 
-/** Changes of the schema, and pgbench. */
-export async function postgresql(): Promise<Measurement[]> {
-  return [await createTable(), ...(await pgbench())];
-}
-
 /**
  * pgbench from the applications' namespace, directly and through PgBouncer, compared with the same server in a plain
  * pod. The replica and Debezium are scaled to zero meanwhile, because the bare server has neither a standby nor change
  * data capture.
  */
-function pgbench(): Promise<Measurement[]> {
+export function postgresql(): Promise<Measurement[]> {
   return withClient(primary, (client) => withBareServers(server, () => withoutReaders(() => compare(client))));
 }
 

@@ -89,6 +89,8 @@ const partsWithoutCluster: Readonly<
   Record<string, Omit<Part, "target" | "run"> & { readonly run: () => Promise<Measurement[]> }>
 > = {
   scale: { title: "A large data layer", run: scale },
+  // Loading this part copies PostgreSQL's scripts to a temporary folder.
+  migrations: { title: "DDL with the event triggers", run: async () => (await import("./migrations.ts")).migrations() },
 };
 
 const help = `Usage: npm run bench [-- PART ...]
@@ -96,6 +98,8 @@ const help = `Usage: npm run bench [-- PART ...]
 Runs on a separate cluster ("${local.name}") and removes it at the end. Measures npm start with the cluster down (tools and
 images cached) and the given parts, by default all:
   scale         readiness probe of Kafka with 20,000 partitions, and the number of nodes for 600 pods; needs no cluster
+  migrations    CPU time of a temporary table, and of create, alter and drop, beside 200, 2,000 and 10,000 tables, compared
+                with the same session without event triggers, and each trigger's share; needs no cluster
   start         npm start with everything up
   memory        memory of the idle cluster's own processes (without those of pods)
   previews      pulumi preview without changes, compared with a program of as many bare ConfigMaps and the same plugins;
@@ -107,7 +111,6 @@ images cached) and the given parts, by default all:
   provisioning  pulumi up on an empty cluster until all is Ready, compared with kubectl apply of the same objects
   redis         redis-benchmark with pipelines of 1 and 16, compared with the same servers in plain pods
   postgresql    pgbench, compared with the same server in a plain pod; through PgBouncer, compared with directly
-                create table beside 5,000 captured tables
   pooler        pgbench through PgBouncer with session reset (pgbouncer.resetSession), compared with without
   kafka         kafka-producer-perf-test, compared with the same servers in plain pods
   codec         kafka-producer-perf-test with change events, compressed with gzip and lz4, compared with no compression

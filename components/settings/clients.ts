@@ -49,34 +49,44 @@ const client = z
     namespace: z
       .string()
       .regex(dnsLabel, "is not the name of a namespace")
-      .describe("Namespace of the client's pods and of its Secret `nx-client-NAME`. It must exist")
+      .describe("Existing namespace in which the client's pods run. The Secret `nx-client-NAME` is created there")
       .default("nx-backend"),
     podLabels: z
       .record(labelKey(), labelValue())
-      .describe("Labels of the pods that may connect. Required outside `nx-backend`, where all pods may")
+      .describe(
+        "Labels that select the pods that may connect. Required unless the namespace is `nx-backend`, where every pod may connect",
+      )
       .default({}),
     egressPolicy: z
       .boolean()
-      .describe("Also create egress policies in a namespace of your own. Only for pods whose egress is denied already")
+      .describe(
+        "Also create egress policies if the client runs in a namespace of your own. Use this only if the pods' egress is already denied by default, because the policies would otherwise block their other connections",
+      )
       .default(false),
     postgresql: rights({
       read: list(schema, "Schemas whose tables the client may read"),
-      write: list(schema, "Schemas whose rows it may read, insert, update and delete"),
+      write: list(schema, "Schemas whose rows the client may read, insert, update and delete"),
     }),
-    redis: rights({ prefixes: list(keyPrefix, "Prefixes of the keys and channels that it may use") }),
+    redis: rights({ prefixes: list(keyPrefix, "Prefixes of the keys and channels that the client may use") }),
     kafka: rights({
-      read: list(topicPrefix, "Prefixes of the topics that it may read, in consumer groups that start with `NAME.`"),
+      read: list(
+        topicPrefix,
+        "Prefixes of the topics that the client may read, in consumer groups that start with `NAME.`",
+      ),
       write: list(
         topicPrefix,
-        "Prefixes of the topics that it may create and write. Below a captured schema's topics, whole names",
+        "Prefixes of the topics that the client may create and write. If a topic starts with the `PREFIX.SCHEMA.` of a captured schema, give its full name",
       ),
     }),
     typesense: rights({
-      search: list(collectionName, "Collections or aliases that it may search"),
-      write: list(collectionName, "Collections whose documents it may search, write and delete. Excludes `search`"),
+      search: list(collectionName, "Collections or aliases that the client may search"),
+      write: list(
+        collectionName,
+        "Collections whose documents the client may search, write and delete. Cannot be combined with `search`",
+      ),
     }),
     passwordVersion: count(1, 1_000_000)
-      .describe("Increase it to rotate all of the client's passwords with the next `pulumi up`")
+      .describe("Increase this number to rotate all of the client's passwords with the next `pulumi up`")
       .default(1),
   })
   .superRefine(({ namespace, podLabels, postgresql, redis, kafka, typesense }, context) => {

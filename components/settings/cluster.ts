@@ -23,17 +23,17 @@ export const cluster = z.strictObject({
       cidrs: z
         .array(cidr())
         .describe(
-          "IPv4 ranges of resolvers outside the pod network, such as 169.254.20.10/32 for NodeLocal DNSCache. Port 53 is allowed",
+          "IPv4 ranges of DNS resolvers outside the pod network, such as 169.254.20.10/32 for NodeLocal DNSCache. Pods may reach them on port 53",
         )
         .default([]),
     })
-    .describe("Where the network policies allow DNS queries")
+    .describe("DNS servers that the network policies allow pods to query")
     .prefault({}),
   protect: z.boolean().describe("Refuse to delete or replace namespaces and volumes").default(true),
   givenNamespaces: z
     .boolean()
     .describe(
-      "Use six existing `nx-*` namespaces, which the program neither changes nor deletes. For new installations",
+      "Use six `nx-*` namespaces that already exist. The program neither changes nor deletes them. Set this before the first update",
     )
     .default(false),
   takeOver: z
@@ -41,12 +41,12 @@ export const cluster = z.strictObject({
     .min(1, "is empty")
     .optional()
     .describe(
-      "ID of the data layer or cluster that this stack takes over. An update that requires it fails and prints the ID. See docs/existing-layer.md",
+      "ID of the data layer or cluster that this stack takes over. If an update needs this setting, it fails and prints the ID. See docs/existing-layer.md",
     ),
   clientPorts: z
     .enum(["specified", "authenticated"])
     .describe(
-      "Ports open to other pods. `specified`: those in docs/specification.md, some unauthenticated. `authenticated`: only the poolers, Redis 6379, Kafka 9092, Typesense 8108, and traffic within each store",
+      "Which ports other pods can reach. `specified` opens the ports in docs/specification.md, some of which need no login. `authenticated` opens only PgBouncer, Redis on 6379, Kafka on 9092 and Typesense on 8108, and allows the traffic within each store",
     )
     .default("specified"),
   apiServer: z
@@ -55,7 +55,7 @@ export const cluster = z.strictObject({
         .array(cidr())
         .min(1)
         .describe(
-          "IPv4 ranges of the API server's endpoints (`kubectl get endpointslices kubernetes`) and of its webhook calls. Endpoints outside the default ranges are added to the default",
+          "IPv4 ranges of the API server's endpoints (`kubectl get endpointslices kubernetes`), and the ranges from which it calls webhooks. If you keep the default, the program adds any endpoints that are outside the default ranges",
         )
         .default(apiServerDefaults.cidrs),
       ports: z
@@ -64,6 +64,6 @@ export const cluster = z.strictObject({
         .describe("Ports of the API server's endpoints")
         .default(apiServerDefaults.ports),
     })
-    .describe("Where the network policies let operators and their pods reach the API server")
+    .describe("Addresses and ports at which the network policies let operators and their pods reach the API server")
     .prefault({}),
 });

@@ -32,7 +32,9 @@ export const debezium = z
       .default(schemas),
     stopCapturing: z
       .array(captured)
-      .describe("Schemas and tables that may be removed from `capture`. Removing any other is refused")
+      .describe(
+        "Schemas and tables that you intend to remove from `capture`. An update refuses to stop capturing anything that is not listed here",
+      )
       .default([]),
     topicPrefix: z
       .string()
@@ -46,13 +48,13 @@ export const debezium = z
     numericFormat: z
       .enum(["string", "double", "precise"])
       .describe(
-        "Encoding of `numeric` values (`decimal.handling.mode`). `string` is exact, `double` rounds, and `precise` is base64 of the unscaled number, without scale, NaN or Infinity. A change applies immediately, so consumers must accept both encodings first",
+        "Encoding of `numeric` values (`decimal.handling.mode`). `string` is exact, and `double` rounds. `precise` is the unscaled number in base64, and cannot carry the scale, NaN or Infinity. A change applies immediately, so first make consumers accept both the old and the new encoding",
       )
       .default("string"),
     jsonSchemas: z
       .enum(["none", "value", "key-and-value"])
       .describe(
-        "Parts of an event that Kafka Connect wraps in `schema` and `payload` (`schemas.enable`). A change applies immediately, so consumers must accept both forms first. A changed key moves to another partition",
+        "Parts of an event that Kafka Connect wraps in `schema` and `payload` (`schemas.enable`). A change applies immediately, so first make consumers accept both forms. If the form of the key changes, later events of a row can go to a different partition",
       )
       .default("none"),
     compression: z
@@ -76,7 +78,9 @@ export const debezium = z
       .describe("Number of Kafka Connect workers. One runs the connector, and another takes over if it fails")
       .default(1),
     heap: quantity()
-      .describe("JVM heap: at least 96Mi plus 16 times `maxEventSize`, and at most three quarters of the memory limit")
+      .describe(
+        "JVM heap size of each worker. It must be at least 96Mi plus 16 times `maxEventSize`, and at most three quarters of the memory limit",
+      )
       .default("640Mi"),
     resources: resources("each Kafka Connect worker", { cpu: "250m", memory: "512Mi" }, { cpu: "1", memory: "2Gi" }),
     passwordVersion: z

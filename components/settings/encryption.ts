@@ -5,7 +5,7 @@ export const encryptionFields = {
   encryption: z
     .enum(["bucket", "AES256", "aws:kms"])
     .describe(
-      "Server-side encryption of backups. `bucket` uses the bucket's default; the other values are requested for each object",
+      "Server-side encryption of backups. `bucket` uses the bucket's default encryption. With any other value, each upload requests that kind of encryption",
     )
     .default("bucket"),
   kmsKeyId: z

@@ -6,16 +6,16 @@ export const images = z.strictObject({
     .string()
     .regex(/^[a-z0-9][a-z0-9.:/_-]*[a-z0-9]$/, "is not a registry address, such as registry.example.com/mirror")
     .optional()
-    .describe("Registry or mirror to prefix every image with"),
+    .describe("Registry or mirror whose address is put before the name of every image"),
   postgresql: image()
-    .describe("PostgreSQL 17, for primary, replica and the Jobs that run psql")
+    .describe("PostgreSQL 17, for the primary, the replica and the Jobs that run psql")
     .default("postgres:17-alpine"),
   pgbouncer: image()
     .describe("PgBouncer. The specification pins 1.24.1, which has known vulnerabilities: see docs/versions.md")
     .default("ghcr.io/icoretech/pgbouncer-docker:1.24.1"),
   cloudNativePgPostgresql: image()
     .describe(
-      "PostgreSQL 17 for CloudNativePG. Unless it is set, a running layer keeps the default that it began with. A change triggers a rolling update and a switchover; do not change other PostgreSQL settings in the same update",
+      "PostgreSQL 17 for CloudNativePG. If you do not set this image, a running layer keeps the default that it was installed with. A change triggers a rolling update and a switchover, so do not change other PostgreSQL settings in the same update",
     )
     .default("ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie"),
   cloudNativePgPooler: image()
@@ -23,10 +23,10 @@ export const images = z.strictObject({
     .default("ghcr.io/cloudnative-pg/pgbouncer:1.25.2"),
   redis: image().describe("Redis 7").default("redis:7-alpine"),
   kafka: image()
-    .describe("Kafka 4.1. With Strimzi, only the trial of `kafka.config` runs it")
+    .describe("Kafka 4.1. With Strimzi, this image is used only by the Job that tests the values of `kafka.config`")
     .default("apache/kafka:4.1.1"),
   typesense: image()
-    .describe("Typesense. With `tls.mode: required`, backups need `openssl` in it")
+    .describe("Typesense. With `tls.mode: required`, the image must contain `openssl` for backups to work")
     .default("typesense/typesense:27.1"),
   debezium: image()
     .describe(
@@ -57,7 +57,7 @@ export const images = z.strictObject({
     .describe("Barman Cloud plugin of CloudNativePG")
     .default("ghcr.io/cloudnative-pg/plugin-barman-cloud:v0.14.0"),
   barmanCloudSidecar: image()
-    .describe("Barman Cloud sidecar of the PostgreSQL pods. Also runs `nx-postgresql-watchdog`")
+    .describe("Barman Cloud sidecar of the PostgreSQL pods. `nx-postgresql-watchdog` also uses this image")
     .default("ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.14.0"),
 });
 

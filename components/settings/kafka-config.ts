@@ -30,4 +30,4 @@ export const kafkaConfig = serverParameters(/^[a-z][a-z0-9._-]*$/, owned)
       context.addIssue({ code: "custom", path: [key], message });
     }
   })
-  .describe("Further broker configurations, such as `offsets.retention.minutes`: see docs/parameters.md");
+  .describe("Additional broker parameters, such as `offsets.retention.minutes`. See docs/parameters.md");

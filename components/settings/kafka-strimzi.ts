@@ -53,16 +53,16 @@ export const kafkaStrimzi = z
       .meta({ placeholder: "4.1-IV1" })
       .optional()
       .describe(
-        "`metadata.version`; follows `version` by default and cannot be decreased. Pin the current value before a Kafka upgrade to keep a rollback possible",
+        "Kafka's `metadata.version`, which follows `version` by default and cannot be decreased. Set it to the current value before a Kafka upgrade, so that you can still roll back",
       ),
     rackTopologyKey: labelKey()
       .describe(
-        "Node label for rack awareness, which spreads a partition's replicas over zones. Every node must have it",
+        "Node label for rack awareness, which spreads a partition's replicas over zones. Every node must have this label",
       )
       .default("topology.kubernetes.io/zone"),
     access: kafkaAccess
       .describe(
-        "ACLs of `nx.STACK`, and the default for `kafka.users`. Access to `kafka.topics` and read access to Debezium's topics are always granted, and never the right to write a table's topic",
+        "ACLs of the shared login `nx.STACK`, and the default ACLs of `kafka.users`. These logins can always use the topics in `kafka.topics` and read Debezium's topics. They can never write to the topic of a captured table",
       )
       .prefault({}),
     controllers: controllers.describe("The three dedicated KRaft controllers").prefault({}),

@@ -73,17 +73,19 @@ const userName = z
 const topic = z.strictObject({
   partitions: count(1, 10_000).describe("Number of partitions; can only be increased"),
   replicationFactor: count(1, 100)
-    .describe("Replicas of each partition; with `statefulset`, cannot be changed later")
+    .describe("Number of replicas of each partition. With `statefulset`, it cannot be changed later")
     .default(3),
   config: z
     .record(topicConfigurationKey, topicConfigurationValue)
-    .describe("Topic configurations such as `retention.ms`; the brokers' defaults apply to all others")
+    .describe("Topic parameters, such as `retention.ms`. Parameters that you do not set use the brokers' defaults")
     .default({}),
 });
 
 const user = z.strictObject({
-  passwordVersion: count(1, 1_000_000).describe("Increase it to generate a new password").default(1),
-  access: kafkaAccess.optional().describe("ACLs of the user, with `strimzi`. Defaults to `kafka.strimzi.access`"),
+  passwordVersion: count(1, 1_000_000).describe("Increase this number to generate a new password").default(1),
+  access: kafkaAccess
+    .optional()
+    .describe("ACLs of the user, which apply only with `strimzi`. Defaults to `kafka.strimzi.access`"),
 });
 
 export const kafka = z
@@ -103,9 +105,15 @@ export const kafka = z
     heap: byteSize("128Mi", "64Gi")
       .describe("JVM heap of each broker; at most three quarters of its memory limit")
       .default("1Gi"),
-    retentionHours: duration("hours", 1, 1_000_000).describe("`log.retention.hours`").default(168),
-    retentionBytes: byteSize("1Mi", "1Ei").describe("`log.retention.bytes`, per partition").default("1Gi"),
-    segmentBytes: byteSize("1Mi", "2047Mi").describe("`log.segment.bytes`").default("1Gi"),
+    retentionHours: duration("hours", 1, 1_000_000)
+      .describe("Hours for which a topic keeps messages by default (`log.retention.hours`)")
+      .default(168),
+    retentionBytes: byteSize("1Mi", "1Ei")
+      .describe("Size of a partition above which its oldest messages are deleted (`log.retention.bytes`)")
+      .default("1Gi"),
+    segmentBytes: byteSize("1Mi", "2047Mi")
+      .describe("Maximum size of one log segment file (`log.segment.bytes`)")
+      .default("1Gi"),
     maxMessageBytes: byteSize("1Mi", "1Gi")
       .describe(
         "`message.max.bytes`: maximum size of a message or compressed batch, unless the topic overrides it. Must exceed `debezium.maxEventSize` by at least 1Mi",
@@ -124,7 +132,7 @@ export const kafka = z
     enforceClientRights: z
       .boolean()
       .describe(
-        "Restrict each of `clients` to its prefixes with `statefulset`, as `strimzi` always does. Other logins keep all rights. A change restarts the brokers",
+        "With `statefulset`, restrict each login in `clients` to its declared prefixes. Other logins keep all rights. A change restarts the brokers. With `strimzi`, clients are always restricted",
       )
       .default(false),
     topics: z

@@ -18,7 +18,10 @@ const alertName = z.string().superRefine((name, context) => {
 });
 
 const alerts = z.strictObject({
-  off: z.array(alertName).describe("Names of alerts to disable; docs/monitoring.md lists all").default([]),
+  off: z
+    .array(alertName)
+    .describe("Names of the alerts to disable. See docs/monitoring.md for the list of alerts")
+    .default([]),
   consumerLag: count(1, 1_000_000_000)
     .describe("Threshold of `BanaKafkaConsumerLag`, in messages per consumer group and topic")
     .default(10_000),
@@ -40,7 +43,7 @@ export const monitoring = z.strictObject({
     .enum(["pod-monitors", "annotations"])
     .optional()
     .describe(
-      "`pod-monitors` creates PodMonitors and a PrometheusRule. `annotations` sets `prometheus.io/scrape` on Services and puts the rules in a ConfigMap. Defaults to `pod-monitors` if the cluster has the Prometheus operator's API",
+      "How Prometheus finds the metrics and rules. `pod-monitors` creates PodMonitors and a PrometheusRule. `annotations` sets `prometheus.io/scrape` on Services and puts the rules in a ConfigMap. Defaults to `pod-monitors` if the cluster has the Prometheus operator's API",
     ),
   labels: labels().describe(
     "Labels by which your Prometheus selects PodMonitors and rules, such as `release: kube-prometheus-stack`",

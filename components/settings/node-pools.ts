@@ -3,7 +3,10 @@ import { count, duration, labelKey, labelValue, quantity } from "./fields.ts";
 
 const toleration = z.strictObject({
   key: labelKey().optional().describe("Key of the taint. Matches every taint if omitted"),
-  operator: z.enum(["Equal", "Exists"]).optional().describe("Operator; `Equal` if omitted"),
+  operator: z
+    .enum(["Equal", "Exists"])
+    .optional()
+    .describe("How the toleration matches the taint's value. Defaults to `Equal`"),
   value: labelValue().optional().describe("Value of the taint, for `Equal`"),
   effect: z
     .enum(["NoSchedule", "PreferNoSchedule", "NoExecute"])
@@ -11,7 +14,7 @@ const toleration = z.strictObject({
     .describe("Effect of the taint. Matches every effect if omitted"),
   tolerationSeconds: duration("seconds", 0, 86400)
     .optional()
-    .describe("Seconds the pod stays on the node, for `NoExecute`"),
+    .describe("Seconds for which the pod stays on a node after the node gets a `NoExecute` taint"),
 });
 
 const nodes = z.strictObject({
@@ -29,14 +32,18 @@ const nodePool = (name: string) =>
       .describe("Node selector of the pods; `{}` allows any node")
       .default({ "node.kubernetes.io/pool": name }),
     tolerations: z.array(toleration).describe("Tolerations of the pods").default([]),
-    nodes: nodes.optional().describe("Optional size of the pool, which enables the check in docs/capacity.md"),
+    nodes: nodes
+      .optional()
+      .describe(
+        "Size of the pool. If you set it, every preview and update checks that the pods fit. See docs/capacity.md",
+      ),
   });
 
 const elastic = z
   .boolean()
   .optional()
   .describe(
-    "The pool gets a new node whenever a pod needs one, by an autoscaler or a surge upgrade: see docs/placement.md",
+    "Set this if your provider adds a node whenever a pod needs one, through an autoscaler or a surge upgrade. See docs/placement.md",
   );
 
 type NodeLabels = Readonly<Record<string, string>>;

@@ -129,22 +129,26 @@ export const objectStore = z
       .regex(/^[0-9a-f]{16}$/, "is not the ID of a data layer: 16 hexadecimal digits, which the error message names")
       .optional()
       .describe(
-        "ID of a lost data layer whose backups in `path` this one takes over, for disaster recovery. See docs/backups.md",
+        "For disaster recovery: the ID of a lost data layer. This stack takes over that layer's backups in `path`. See docs/backups.md",
       ),
     caSecret: objectName()
       .optional()
       .describe(
-        "Existing Secret with the private CA of `endpoint` in `ca.crt`, in each of `nx-persistent`, `nx-broker` and `nx-search`",
+        "Existing Secret whose key `ca.crt` holds the private CA of `endpoint`. The Secret must exist in `nx-persistent`, `nx-broker` and `nx-search`",
       ),
     httpProxy: origin("http://proxy.example.com:3128", "the proxy must let pods through without one")
       .optional()
       .describe(
-        "URL of an HTTP proxy for the object store. `access` then describes the proxy, and defaults to any address on its port",
+        "URL of an HTTP proxy for the object store. If you set it, `access` describes the proxy instead of the object store, and defaults to any address on the proxy's port",
       ),
-    credentials: credentials.describe("Required with `bucket`: a Secret, both keys, or an IAM role").prefault({}),
+    credentials: credentials
+      .describe(
+        "Credentials for the bucket, required if `bucket` is set. Give either a Secret, or an access key ID and secret access key, or an IAM role",
+      )
+      .prefault({}),
     access: access
       .describe(
-        "Where the network policies let pods reach the object store. Defaults to public addresses on the port of `endpoint`",
+        "Addresses at which the network policies let pods reach the object store. Defaults to all public addresses, on the port of `endpoint`",
       )
       .prefault({}),
   })

@@ -82,7 +82,7 @@ const operator = (releases: Releases, version: string, caveat = "") =>
     mode: z
       .enum(["install", "existing"])
       .describe(
-        "`install` deploys it to `cnpg-system`. `existing` uses your installation, after checking its CRDs and version",
+        "`install` deploys CloudNativePG to the namespace `cnpg-system`. `existing` uses your installation, after checking its CRDs and version",
       )
       .default("install"),
     version: z
@@ -148,7 +148,7 @@ export const operators = z
           .default("cnpg-controller-manager"),
         replicas: count(1, 5)
           .describe(
-            "Number of pods of the operator, and of the Barman Cloud plugin. One operator is the leader; all serve the webhooks that changes to a Cluster require",
+            "Number of pods of the operator, and of the Barman Cloud plugin. One operator pod is the leader, but all of them serve the webhooks that are needed to change a Cluster",
           )
           .default(2),
         resources: resources(
@@ -179,10 +179,10 @@ export const operators = z
         mode: z
           .enum(["install", "existing"])
           .describe(
-            "`install` deploys it to `cert-manager` if the Barman Cloud plugin needs it. `existing` uses your installation, after checking its CRDs",
+            "`install` deploys cert-manager to the namespace `cert-manager`, if the Barman Cloud plugin needs it. `existing` uses your installation, after checking its CRDs",
           )
           .default("existing"),
-        replicas: count(1, 5).describe("Replicas of each of the three Deployments").default(2),
+        replicas: count(1, 5).describe("Number of pods in each of cert-manager's three Deployments").default(2),
         resources: resources("each pod", { cpu: "25m", memory: "64Mi" }, { cpu: "500m", memory: "256Mi" }),
       })
       .superRefine(versionIsUsable(certManagerReleases))
@@ -193,7 +193,7 @@ export const operators = z
         mode: z
           .enum(["install", "existing"])
           .describe(
-            "`install` deploys it to `strimzi` and requires `sha256`. `existing` uses your installation, which must watch `nx-broker`, after checking its CRDs",
+            "`install` deploys Strimzi to the namespace `strimzi`, and requires `sha256`. `existing` uses your installation, after checking its CRDs. That installation must watch `nx-broker`",
           )
           .default("existing"),
         namespace: objectName().describe("Namespace of an existing operator").default(strimziNamespace),

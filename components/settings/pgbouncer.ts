@@ -14,11 +14,25 @@ export const pgbouncer = z
   .strictObject({
     replicas: count(1, 50).describe("Number of pods").default(1),
     resources: resources("each pod", { cpu: "100m", memory: "256Mi" }, { cpu: "500m", memory: "512Mi" }),
-    maxClientConnections: count(1, 100_000).describe("`max_client_conn`").default(200),
-    defaultPoolSize: count(1, 10_000).describe("`default_pool_size`").default(20),
-    minPoolSize: count(0, 10_000).describe("`min_pool_size`").default(5),
-    reservePoolSize: count(0, 10_000).describe("`reserve_pool_size`").default(5),
-    maxDatabaseConnections: count(1, 10_000).describe("`max_db_connections`").default(50),
+    maxClientConnections: count(1, 100_000)
+      .describe("Maximum number of client connections to each pod (`max_client_conn`)")
+      .default(200),
+    defaultPoolSize: count(1, 10_000)
+      .describe("Server connections per pod and role in transaction mode (`default_pool_size`)")
+      .default(20),
+    minPoolSize: count(0, 10_000)
+      .describe("Minimum number of server connections that a pool in use keeps open (`min_pool_size`)")
+      .default(5),
+    reservePoolSize: count(0, 10_000)
+      .describe(
+        "Additional server connections that a full pool may open when clients have to wait (`reserve_pool_size`)",
+      )
+      .default(5),
+    maxDatabaseConnections: count(1, 10_000)
+      .describe(
+        "Maximum number of server connections from each pod to a database, for all roles together (`max_db_connections`)",
+      )
+      .default(50),
     sessionPoolSize: count(1, 10_000)
       .describe(
         "Server connections per pod and role for the session-mode database `nx_seller_core_session`. A client holds one until it disconnects",
@@ -26,7 +40,7 @@ export const pgbouncer = z
       .default(10),
     otherDatabasesPoolSize: count(1, 10_000)
       .describe(
-        "Server connections per pod for each database other than `nx_seller_core`. The connection budget counts one such pool",
+        "Server connections per pod for each database other than `nx_seller_core`. The check of `postgresql.maxConnections` assumes one such database",
       )
       .default(5),
     resetSession: z
@@ -37,7 +51,7 @@ export const pgbouncer = z
       .default(true),
     serverLifetime: seconds(1)
       .describe(
-        "`server_lifetime` in seconds. Without `resetSession`, prepared statements fail for up to twice this time after DDL that changes their result",
+        "Seconds after which a server connection is replaced (`server_lifetime`). If `resetSession` is off, prepared statements fail for up to twice this time after DDL that changes their result",
       )
       .default(30),
     idleTransactionTimeout: seconds(0)

@@ -31,21 +31,25 @@ export const postgresqlBackup = z
     drill: schedule("five")
       .optional()
       .describe(
-        "Cron schedule in UTC of a rehearsed recovery, with five fields: minute, hour, day of month, month, day of week. Unset: none",
+        "Cron schedule of the recovery drill, which tests that the backups can be restored. It is in UTC and has five fields: minute, hour, day of month, month, day of week. If it is not set, no drill is scheduled",
       ),
     retention: retention
-      .describe("Point-in-time recovery window. Base backups and WAL that it does not need are deleted")
+      .describe(
+        "How far back point-in-time recovery can go. Base backups and WAL that are not needed for this period are deleted",
+      )
       .default("30d"),
     compression: z
       .enum(["none", "gzip", "bzip2", "lz4", "snappy"])
-      .describe("Compression of base backups and WAL. `lz4` and `snappy` are fast, `gzip` and `bzip2` are small")
+      .describe(
+        "Compression of base backups and WAL. `lz4` and `snappy` are faster, while `gzip` and `bzip2` produce smaller files",
+      )
       .default("gzip"),
     encryption: encryptionFields.encryption.describe("Alias of `objectStore.encryption`"),
     kmsKeyId: encryptionFields.kmsKeyId.describe("Alias of `objectStore.kmsKeyId`"),
     parallel: count(1, 32).describe("Number of parallel transfers for base backups and WAL files").default(2),
     archiveTimeout: duration("seconds", 10, 86_400)
       .describe(
-        "`archive_timeout` in seconds, which sets the RPO for the loss of all instances. Each WAL file takes 16 MB before compression",
+        "Seconds after which an incomplete WAL file is archived (`archive_timeout`). This determines how much recent data is lost if all instances are lost (RPO). Each WAL file takes 16 MB before compression",
       )
       .default(300),
     maxAge: duration("hours", 1, 10_000)

@@ -45,7 +45,7 @@ const owned: OwnedKeys = [
 ];
 
 export const postgresqlParameters = serverParameters(/^[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)?$/, owned).describe(
-  "Further server parameters, such as `max_wal_size`: see docs/parameters.md",
+  "Additional server parameters, such as `max_wal_size`. See docs/parameters.md",
 );
 
 export const postgresqlExtensions = z
@@ -58,7 +58,9 @@ export const postgresqlExtensions = z
         params: { remove: true },
       }),
   )
-  .describe("Extensions to create in the schema `public`, each after those it requires. Removing one drops nothing")
+  .describe(
+    "Extensions to create in the schema `public`. List each extension after those that it requires. An extension that you remove from the list stays installed",
+  )
   .default([]);
 
 /** The specification's ten, or what more servers need: one for each replica, one for Debezium, and two for a clone. */

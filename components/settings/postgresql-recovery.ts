@@ -67,7 +67,11 @@ const targets = ["targetTime", "targetLsn", "latest"] as const;
 
 const recovery = z
   .strictObject({
-    from: z.string().describe("Cluster whose backups to restore. Also set exactly one of the three targets"),
+    from: z
+      .string()
+      .describe(
+        "PostgreSQL cluster whose backups are restored. Also set exactly one of `targetTime`, `targetLsn` and `latest`",
+      ),
     targetTime: targetTime.optional().describe("Target of point-in-time recovery, in RFC 3339 format with a time zone"),
     targetLsn: z
       .string()
@@ -102,7 +106,7 @@ export const clusterSettings = {
   recovery: z
     .record(recoveredName, recovery)
     .describe(
-      "PostgreSQL clusters to recover from backups, by name. Each runs alongside its source. See docs/backups.md",
+      "PostgreSQL clusters to recover from backups, by name. A recovered cluster runs alongside the original cluster. See docs/backups.md",
     )
     .default({}),
   active: z

@@ -31,7 +31,7 @@ export const postgresql = z
       .default(defaultInstances),
     synchronousReplicas: count(0, 18)
       .describe(
-        "Replicas that must confirm each commit (quorum-based synchronous replication). With 1, a failover loses no acknowledged commit (RPO 0), but writes block while no replica is reachable. 0 is asynchronous. Only with `cloudnative-pg`",
+        "Number of replicas that must confirm each commit (quorum-based synchronous replication). With 1, a failover loses no acknowledged commit (RPO 0), but writes block while no replica is reachable. With 0, replication is asynchronous. Only with `cloudnative-pg`",
       )
       .default(defaultSynchronousReplicas),
     spread: z
@@ -55,15 +55,25 @@ export const postgresql = z
     storage: quantity().describe("Size of each volume; can only be increased").default("20Gi"),
     maxSlotWalKeepSize: postgresqlSize()
       .describe(
-        "`max_slot_wal_keep_size`: maximum WAL retained for a replication slot. At most half of `storage`. The volume can still fill first: `npm run status` warns when this much no longer fits beside the data",
+        "Maximum amount of WAL that a replication slot retains (`max_slot_wal_keep_size`), at most half of `storage`. The volume can still fill up before this limit is reached, so `npm run status` warns when this much WAL no longer fits beside the data",
       )
       .default("8GB"),
-    walKeepSize: postgresqlSize().describe("`wal_keep_size`: minimum WAL retained").default("512MB"),
-    sharedBuffers: postgresqlSize().describe("`shared_buffers`").default("512MB"),
-    effectiveCacheSize: postgresqlSize().describe("`effective_cache_size`").default("1536MB"),
-    workMem: postgresqlSize().describe("`work_mem`").default("8MB"),
-    maintenanceWorkMem: postgresqlSize().describe("`maintenance_work_mem`").default("128MB"),
-    maxConnections: count(20, 10_000).describe("`max_connections` of primary and replica").default(100),
+    walKeepSize: postgresqlSize()
+      .describe("Minimum amount of WAL that the server retains (`wal_keep_size`)")
+      .default("512MB"),
+    sharedBuffers: postgresqlSize()
+      .describe("Memory for PostgreSQL's cache of data pages (`shared_buffers`)")
+      .default("512MB"),
+    effectiveCacheSize: postgresqlSize()
+      .describe("Total cache size that the query planner assumes (`effective_cache_size`)")
+      .default("1536MB"),
+    workMem: postgresqlSize().describe("Memory for each sort or hash operation of a query (`work_mem`)").default("8MB"),
+    maintenanceWorkMem: postgresqlSize()
+      .describe("Memory for maintenance operations, such as vacuum and index builds (`maintenance_work_mem`)")
+      .default("128MB"),
+    maxConnections: count(20, 10_000)
+      .describe("Maximum number of connections to each PostgreSQL server (`max_connections`)")
+      .default(100),
     parameters: postgresqlParameters,
     extensions: postgresqlExtensions,
     primary: resources(

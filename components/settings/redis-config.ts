@@ -26,4 +26,4 @@ export const redisConfig = serverParameters(/^[a-z][a-z0-9_-]*$/, owned, syntax)
       params: { suggestion: "volatile-lru" },
     });
   })
-  .describe("Further directives of redis.conf, such as `notify-keyspace-events`: see docs/parameters.md");
+  .describe("Additional redis.conf directives, such as `notify-keyspace-events`. See docs/parameters.md");

@@ -14,7 +14,7 @@ export const redis = z
     masters: count(3, 100).describe("Number of masters; can be increased online, but not decreased").default(3),
     replicasPerMaster: count(0, 5)
       .describe(
-        "Replicas of each master, on other nodes if possible. With 0, a master's keys are unavailable while it is down",
+        "Number of replicas of each master, placed on other Kubernetes nodes if possible. With 0, a master's keys are unavailable while the master is down",
       )
       .default(0),
     minReplicasToWrite: count(0, 5)
@@ -24,7 +24,9 @@ export const redis = z
       .default(0),
     storage: quantity().describe("Size of each volume; can only be increased").default("5Gi"),
     maxmemory: redisSize()
-      .describe("`maxmemory` of each node; at most three quarters of its memory limit. A full node refuses writes")
+      .describe(
+        "Memory that each node may use for data (`maxmemory`), at most three quarters of its memory limit. A full node refuses writes",
+      )
       .default("256mb"),
     config: redisConfig,
     resources: resources("each node", { cpu: "100m", memory: "384Mi" }, { cpu: "1", memory: "512Mi" }),

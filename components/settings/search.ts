@@ -75,7 +75,7 @@ export const search = z.strictObject({
   collections: z
     .record(collectionName, collection)
     .describe(
-      "Collections by alias: `{documents, fields, changes}`, see docs/search.md. The workers are deployed only if there is at least one",
+      "Collections to keep in sync, by alias. Each has the form `{documents, fields, changes}`, which docs/search.md describes. The search workers are deployed only if you declare a collection",
     )
     .default({}),
   comparisonHour: count(0, 23)

@@ -9,11 +9,13 @@ export const tls = z.strictObject({
   mode: z
     .enum(tlsModes)
     .describe(
-      "`offered` adds TLS beside clear text; `required` closes clear text. A running layer takes one step per update",
+      "`offered` accepts both TLS and clear text, and `required` accepts only TLS. A running layer must pass through `offered`, in a separate update, to move between `off` and `required`",
     )
     .default("off"),
   keyVersion: count(1, 1_000_000)
-    .describe("Increase it to replace the servers' keys and certificates with the next `pulumi up`. The CA stays")
+    .describe(
+      "Increase this number to replace the servers' keys and certificates with the next `pulumi up`. The CA is not replaced",
+    )
     .default(1),
 });
 

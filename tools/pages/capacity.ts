@@ -5,7 +5,16 @@ import { added, sumOf, type Sum } from "../../components/capacity/sums.ts";
 import type { Workload } from "../../components/capacity/workload.ts";
 import { code, table } from "./markdown.ts";
 
-const header = ["Workload", "Namespace", "Pods", "CPU req", "CPU lim", "Mem req", "Mem lim", "Storage"];
+const header = [
+  "Workload",
+  "Namespace",
+  "Pods",
+  "CPU request",
+  "CPU limit",
+  "Memory request",
+  "Memory limit",
+  "Storage",
+];
 
 const cells = ({ pods, requests, limits, storage }: Sum): string[] => [
   String(pods),
@@ -50,9 +59,9 @@ function poolSection({ names, nodeSelector, workloads }: Pool): string {
   const labels = Object.entries(nodeSelector).map(([key, value]) => code(`${key}=${value}`));
   return [
     `### Pool ${names.join(" and ")}`,
-    `Nodes with ${labels.length > 0 ? labels.join(" and ") : "any labels"}.`,
+    `This pool consists of the nodes with ${labels.length > 0 ? labels.join(" and ") : "any labels"}.`,
     ...(running.length > 0 ? [tableOf(running)] : []),
-    ...(jobs.length > 0 ? ["Jobs, during an update:", tableOf(jobs)] : []),
+    ...(jobs.length > 0 ? ["Jobs need these resources only while they run:", tableOf(jobs)] : []),
     nodesTable(workloads),
   ].join("\n\n");
 }

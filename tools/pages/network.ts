@@ -89,39 +89,40 @@ interface Choice {
 const onCloudNativePg: Choice = {
   setting: "postgresql.implementation: cloudnative-pg",
   introduction:
-    "These rows replace those of PostgreSQL and PgBouncer. The namespaces `cnpg-system` and `cert-manager` also deny all other traffic.\n" +
-    "Rows for `barman-cloud` and the object store require `objectStore`; rows for `cert-manager` require `operators.certManager.mode: install`.",
+    "These connections replace the default connections of PostgreSQL and PgBouncer. The namespaces `cnpg-system` and `cert-manager` also deny all other traffic.\n" +
+    "The rows for `barman-cloud` and the object store apply only if `objectStore` is set. The rows for `cert-manager` apply only with `operators.certManager.mode: install`.",
 };
 
 const onStrimzi: Choice = {
   setting: "kafka.implementation: strimzi",
   introduction:
-    "These rows replace those to `nx-broker`. If the program installs the operator, its namespace `strimzi` also denies all other traffic.",
+    "These connections replace the default connections to `nx-broker`. If the program installs the operator, its namespace `strimzi` also denies all other traffic.",
 };
 
 const onAuthenticatedPorts: Choice = {
   setting: "cluster.clientPorts: authenticated",
   introduction:
-    "These rows replace those to and within `nx-broker` and `nx-search`. Backend services reach PostgreSQL only through the poolers:\n" +
+    "These connections replace the default connections to and within `nx-broker` and `nx-search`. Backend services reach PostgreSQL only through the poolers:\n" +
     "the rows from `nx-backend` to port 5432 in `nx-persistent` do not apply.",
 };
 
 const onMonitoring: Choice = {
   setting: "monitoring.namespace",
   introduction:
-    "These rows are added, shown for a Prometheus in the namespace `monitoring`. The next section has those for CloudNativePG and Strimzi.",
+    "Monitoring adds these connections. In this example, Prometheus runs in the namespace `monitoring`. The next section lists the monitoring connections for CloudNativePG and Strimzi.",
 };
 
 const onSearch: Choice = {
   setting: "search.collections",
-  introduction: "These rows are added. With `monitoring.namespace`, Prometheus also scrapes port 9464 of the workers.",
+  introduction:
+    "The search workers add these connections. With `monitoring.namespace`, Prometheus also scrapes port 9464 of the workers.",
 };
 
 const onClients: Choice = {
   setting: "clients",
   introduction:
-    "These rows are added, shown for a client `reports` with `egressPolicy: true`, which also gets `allow-client-reports.dns`. Without it,\n" +
-    "a namespace of your own gets no policy.",
+    "Declared clients add these connections. The example is a client `reports` with `egressPolicy: true`, which also gets the policy `allow-client-reports.dns`.\n" +
+    "Without `egressPolicy`, the program creates no policy in a namespace of your own.",
 };
 
 /** The flows with a setting, which replace others. */
@@ -161,7 +162,7 @@ export function networkPage(): string {
     "## Stack `production`",
     "This stack combines CloudNativePG, Strimzi, authenticated ports, backups and monitoring. These ports are open between its namespaces:",
     betweenNamespaces(production),
-    "The combination adds these rows to those of the sections above:",
+    "In addition to the connections in the sections above, this stack allows the following:",
     betweenPods(without([...own, ...postgresql, ...kafka, ...authenticated, ...monitored], production)),
     introduction("own-policies.md").trimEnd(),
   ];

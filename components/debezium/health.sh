@@ -7,7 +7,7 @@
 # POD_IP     address under which the other workers know it
 # CONNECTOR  name of the connector
 # STATE      folder of the files that the probes keep; it outlives a restart of the container
-# LOGS       folder of the log files problems.log, snapshot.log and pauses.log
+# LOGS       folder of the log files problems.log, columns.log, snapshot.log and pauses.log
 # SOCKETS    folder of the kernel's lists of connections, tcp and tcp6
 # DATABASE_PORT  port of the database, as the connector connects to it
 
@@ -101,6 +101,25 @@ exception() {
   printf '%s\n' "$first" | sed 's/\\"/"/g; s/\\t/ /g'
 }
 
+# culprit EXCEPTION: the table at which the task has failed and the way out, if the logs name one. The exception never does.
+culprit() {
+  case $1 in
+    *'null used for required field: "'* | *'null value for field that is required'*)
+      # Debezium also logs the nullable columns that it cannot convert, and goes on after them.
+      field=$(printf '%s\n' "$1" | sed -n 's/.*required field: "\(.*\)", schema type.*/.\1/p')
+      sed -n -e "s/^Failed to properly convert data value for '\(.*\)' of type .*/\1:/p" \
+        -e 's/^No converter found for column \(.*\) of type .*/\1:/p' "$LOGS/columns.log" 2>/dev/null |
+        grep -F -e "$field:" | tail -n 1 | sed -e 's/"/""/g' -e 's/^\([^.]*\)\.\(.*\)\.\(.*\):$/'"$unconverted/"
+      ;;
+    *RecordTooLargeException*)
+      sed -n 's/.*failed to send record to \([A-Za-z0-9._-]*\):.*/'"$too_large/p" "$problems" 2>/dev/null | tail -n 1
+      ;;
+  esac
+}
+unconverted='Debezium cannot convert a value in the column \3 of table \1.\2. Capture resumes after: alter table "\1"."\2" alter "\3"'
+unconverted="$unconverted"' drop not null. Then see docs\/events.md, "When a table stops capture". '
+too_large='an event for the topic \1 is too large: see docs\/change-data-capture.md, "Pass over one bad row". '
+
 cut_off="the connection to PostgreSQL is dead, because the primary's machine is lost or cut off"
 
 # request METHOD PATH: the command line that asks Kafka Connect for something about the connector.
@@ -128,7 +147,10 @@ disturbance() {
         *) echo "the worker is starting, and does not know the connector's state yet" ;;
       esac
       ;;
-    *'"state":"FAILED"'*) printf 'the connector failed: %s\n' "$(exception "$status")" ;;
+    *'"state":"FAILED"'*)
+      error=$(exception "$status")
+      printf 'the connector failed: %s%s\n' "$(culprit "$error")" "$error"
+      ;;
     *'"connector":{"state":"PAUSED"'* | *'"connector":{"state":"STOPPED"'*)
       echo "the connector was paused or stopped. Resume it:" \
         "$(request PUT resume)"

@@ -167,7 +167,7 @@ describe("a row that is larger than the largest event", () => {
   test("stops all events: the pod is not ready within two minutes, and tells the cause", async () => {
     await insert(30, "repeat('x', 33 * 1024 * 1024)");
     await insert(31);
-    await checksSay(["RecordTooLargeException: The message is 34"]);
+    await checksSay(["RecordTooLargeException: The message is 34", `${table} is too large`]);
     await eventually(async () => !(await isHealthy()), seen);
     const { code, pod } = await status();
     expect(code).toBe(1);

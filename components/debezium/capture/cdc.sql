@@ -82,6 +82,7 @@ begin;
 \ir replica-identity.sql
 \ir read-rights.sql
 \ir topic-names.sql
+\ir obstacles.sql
 \ir returned-schemas.sql
 \ir shape.sql
 \ir dispatcher.sql
@@ -95,6 +96,7 @@ begin;
 \ir heartbeat.sql
 \ir requests.sql
 \ir follow.sql
+\ir limits.sql
 \ir notices.sql
 \ir known-tables.sql
 \ir lost-worker.sql
@@ -116,6 +118,7 @@ on conflict (id) do update
 commit;
 
 \ir publication.sql
+call debezium.note_obstacles();
 
 -- A new slot waits for all running transactions, but nobody waits behind it.
 set lock_timeout = '1min';

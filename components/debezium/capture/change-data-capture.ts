@@ -8,7 +8,7 @@ import { reservedTableNames } from "../../settings/table-topics.ts";
 import type { StoreContext } from "../../store/context.ts";
 import { sqlJob } from "../../store/sql-job.ts";
 import { captureInit } from "./endpoint.ts";
-import { capture, job } from "./pods.ts";
+import { capture, debeziumVersion, job } from "./pods.ts";
 
 export interface ChangeDataCaptureArgs extends StoreContext {
   readonly postgresql: PostgresqlStore;
@@ -52,6 +52,7 @@ export class ChangeDataCapture extends pulumi.ComponentResource {
           CAPTURED_SCHEMAS: capturedSchemas(settings).join(" "),
           CAPTURED: settings.capture.join(" "),
           ...(reserved.length > 0 && { RESERVED_NAMES: reserved.join(" ") }),
+          DEBEZIUM_VERSION: debeziumVersion(args.settings.images.debezium),
           PUBLICATION: capture.publication,
           SLOT: capture.slot,
           APP_USER: postgresql.app.username,

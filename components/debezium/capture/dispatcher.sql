@@ -117,6 +117,8 @@ declare
   tables oid[] := '{}';
   named oid[] := detached;
   created oid[] := '{}';
+  views oid[] := '{}';
+  types oid[] := '{}';
   command record;
 begin
   for command in select distinct classid, objid, object_type, command_tag from pg_event_trigger_ddl_commands() loop
@@ -127,6 +129,8 @@ begin
       else
         created := created || command.objid;
       end if;
+    elsif command.object_type ~ '^(view|materialized view|foreign table)' then
+      views := views || command.objid;
     elsif command.object_type = 'index' then
       tables := tables || array(select indrelid from pg_index where indexrelid = command.objid and indisunique);
     elsif command.object_type = 'schema' then
@@ -136,6 +140,7 @@ begin
       tables := tables || debezium.with_descendants(array(
         select table_id from debezium.columns_of_types(array(select reltype from pg_class where oid = command.objid)) where number = 0));
     elsif command.object_type = 'type' then
+      types := types || command.objid;
       perform debezium.record_new_values(c.table_id, 'an enum label was renamed',
                                          array(select attname from pg_attribute where (attrelid, attnum) = (c.table_id, c.number)))
          from debezium.columns_of_types(array(
@@ -160,6 +165,7 @@ begin
     perform debezium.record_new_values(id, 'a column was filled or rewritten', computed.columns)
        from unnest(rewritten) id, (select array(select unnest(debezium.computed_columns(t)) from unnest(named) t) as columns) computed;
   end if;
+  perform debezium.check_obstacles(named || views, types);
   perform debezium.apply_rules(tables || named, named, created);
 end $$;
 
@@ -191,7 +197,8 @@ begin
   if tg_event = 'ddl_command_end' then
     if tg_tag !~ '^(DROP|COMMENT|SECURITY|GRANT|REVOKE|REFRESH|REINDEX)' then
       select array_agg(objid) into altered from pg_event_trigger_ddl_commands()
-       where schema_name is distinct from 'pg_temp' and object_type ~ '^(table( column)?$|index|schema|type|composite|publication)';
+       where schema_name is distinct from 'pg_temp'
+         and object_type ~ '^(table( column)?$|index|schema|type|composite|publication|view|materialized view|foreign table)';
       if altered is not null then
         perform debezium.dispatch_lasting(tg_event, altered);
       end if;

@@ -35,4 +35,5 @@ begin
       ) detached on detached.table_id = t.id
      where n.id is not null or detached.cause is not null
      order by t.name;
+  return query select debezium.notice_of_limits();
 end $$;

@@ -18,6 +18,10 @@ export const capture = {
   firstQuery: "select * from debezium.snapshot_start where (select debezium.note_start())",
 } as const;
 
+/** The minor version in an image's tag, such as "3.0", or "". The tag of an image with another name may be its builder's own version. */
+export const debeziumVersion = (image: string): string =>
+  /debezium[/-]connect:([3-9]\.\d{1,3})(?:[.@-][^/]*)?$/.exec(image)?.[1] ?? "";
+
 /** The worker that runs the connector fills in its image's version. In an image without that variable, it counts as 3.0. */
 export const heartbeat = ({ topicPrefix, badEvents }: DebeziumSettings): string =>
   `select debezium.beat(), debezium.follow('\${env:DEBEZIUM_VERSION}', '${topicPrefix}', ${String(badEvents === "skip")})`;

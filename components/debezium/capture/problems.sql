@@ -83,15 +83,16 @@ begin
       extract(epoch from now() - debezium.captured_until())::int, debezium.cause_of_delay());
   end if;
 
-  -- Debezium's list of types breaks at it, when it connects the next time.
+  -- Debezium 3.0 fails at such an enum when it next reads the list of types.
   select string_agg(oid::regtype::text, ', ' order by oid::regtype::text) into names
     from pg_type t where typtype = 'e' and not exists (select from pg_enum where enumtypid = t.oid);
-  if names is not null then
+  if names is not null and debezium.known_version() >= '{3,7}' is not true then
     return next format('the enum %s has no labels, at which Debezium cannot start. Add one (alter type ... add value ...) or drop the type',
       names);
   end if;
 
   return query select n.problem from debezium.problems_of_all_names() n;
+  return query select debezium.problems_of_obstacles();
   return query select debezium.problems_of_identities();
   return query select debezium.problems_of_gaps();
   return query select debezium.problems_of_requests();

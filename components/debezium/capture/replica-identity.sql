@@ -37,7 +37,7 @@ call pg_temp.define_view('debezium.table_identity', $$
          exists (
            select from pg_attribute
             where attrelid = c.oid and attnum > 0 and attlen = -1 and not attisdropped
-              and atttypid <> all ('{text,varchar,json,jsonb}'::regtype[]) and debezium.lacks_placeholder(atttypid)
+              and atttypid <> all ('{text,varchar,json,jsonb}'::regtype[]) and debezium.lacks_placeholder(atttypid, atttypmod)
          ) and exists (
            select from (select c.oid union select pg_partition_ancestors(c.oid)) member (id)
             where (select true from debezium.declared_table t where t.id = member.id limit 1)

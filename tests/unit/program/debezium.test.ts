@@ -1,6 +1,7 @@
 import { describe, expect, test } from "@jest/globals";
 import { readFileSync } from "node:fs";
 import path from "node:path";
+import { debeziumVersion } from "../../../components/debezium/capture/pods.ts";
 import { connectorConfig, registrationPod, workerPod, workerProperties } from "../../../components/debezium/pods.ts";
 import { restrictedJobPod, restrictedPod } from "../../../components/kubernetes/pod.ts";
 import { captureMemory, largestEvent, smallestHeap } from "../../../components/settings/capture-memory.ts";
@@ -181,4 +182,14 @@ describe("invalid settings", () => {
     const { error } = debezium.safeParse(settings);
     expect(error?.issues.map((issue) => issue.message).join()).toMatch(message);
   });
+});
+
+test.each([
+  ["debezium/connect:3.0.0.Final", "3.0"],
+  ["mirror.example.com:5000/debezium/connect:3.10@sha256:0123", "3.10"],
+  ["debezium/connect:latest", ""],
+  ["debezium/connect@sha256:0123", ""],
+  ["example.com/our-connect:3.0.1", ""],
+])("the image %s has Debezium's version %j", (image, version) => {
+  expect(debeziumVersion(image)).toBe(version);
 });

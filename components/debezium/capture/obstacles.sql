@@ -1,0 +1,184 @@
+-- Definitions at which Debezium stops, for all tables. A statement that creates such an obstacle is refused if the configured version
+-- is certain to stop, and gets a warning otherwise.
+
+do $$
+begin
+  if to_regtype('debezium.obstacle') is null then
+    create type debezium.obstacle as (
+      id text, -- It stays the same while the obstacle exists.
+      is_certain boolean,
+      description text,
+      fix text,
+      recovery text -- What else it takes once capture has stopped.
+    );
+  end if;
+end $$;
+
+-- The obstacles that the init Job has found. They refuse no statement, so that their tables can still be altered and repaired.
+create table if not exists debezium.known_obstacle (id text primary key);
+
+-- The names of relations that equal this one, except where either has `_`. LIKE would read the whole catalog. This query walks its
+-- index character by character, and follows only the prefixes that exist.
+create or replace function debezium.similar_names(given name) returns name[]
+  language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+begin
+  return array(
+    with recursive walk (prefix, size) as (
+      select text '' collate "C", 0
+      union all
+      select longer, size + 1 from walk, lateral (
+        select longer from unnest(array[prefix || substr(given, size + 1, 1), prefix || '_']) longer
+         where substr(given, size + 1, 1) <> '_'
+           and (select relname from pg_class where relname >= longer order by relname limit 1) ^@ longer
+        union all (
+          with recursive sibling (longer) as (
+            select (select left(relname, size + 1) from pg_class where relname > prefix order by relname limit 1)
+            union
+            select (select left(relname, size + 1) from pg_class where relname > longer || U&'\+10FFFF' order by relname limit 1)
+              from sibling where longer ^@ prefix
+          ) select longer from sibling where substr(given, size + 1, 1) = '_' and longer ^@ prefix
+        )
+      ) step where size < length(given)
+    ) select prefix from walk where size = length(given)
+  );
+end $$;
+
+-- Before 3.3, Debezium reads a table's columns with its name as a LIKE pattern, and fails if it gets a column twice. It does so for
+-- every published table and partition, captured or not.
+create or replace function debezium.obstacles_in_name(relation oid, own_name name, version integer[]) returns setof debezium.obstacle
+  language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+declare
+  names constant name[] := debezium.similar_names(own_name);
+  schema constant text := (pg_identify_object_as_address('pg_class'::regclass, relation, 0)).object_names[1];
+  other oid;
+begin
+  for other in
+    select oid from pg_class
+     where relname = any (names) and oid <> relation and relkind in ('r', 'p', 'v', 'm', 'f')
+       and (relnamespace::regnamespace::text like schema escape '' or schema like relnamespace::regnamespace::text escape '')
+       and (xmax = 0 or debezium.is_current(xmax))
+  loop
+    return query
+      select format('name %s %s', pattern, matched), version is not null,
+             format('Debezium before 3.3 takes `_` in the name of table %s for any character, and confuses the table with %s',
+                    pattern::regclass, matched::regclass),
+             format('Rename %s, or set images.debezium to 3.7 or later', matched::regclass), null::text
+        from (values (relation, other), (other, relation)) pair (pattern, matched),
+             pg_identify_object_as_address('pg_class'::regclass, pattern, 0) p, pg_identify_object_as_address('pg_class'::regclass, matched, 0) m
+       where m.object_names[1] like p.object_names[1] escape '' and m.object_names[2] like p.object_names[2] escape ''
+         and pg_relation_is_publishable(pattern) and debezium.is_published(pattern)
+         and exists (
+           select from pg_attribute where attrelid in (relation, other) and attnum > 0 and not attisdropped
+            group by attname having count(distinct attrelid) = 2
+         );
+  end loop;
+end $$;
+
+create or replace function debezium.obstacles_of_relation(relation oid, version integer[]) returns setof debezium.obstacle
+  language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+declare
+  own record;
+  suspect record;
+begin
+  select relname, relnamespace, relispartition into own from pg_class
+   where oid = relation and relkind in ('r', 'p', 'v', 'm', 'f') and relpersistence <> 't' and (xmax = 0 or debezium.is_current(xmax));
+  if not found then
+    return;
+  elsif version >= '{3,3}' is not true then
+    return query select * from debezium.obstacles_in_name(relation, own.relname, version);
+  end if;
+  if own.relispartition or not pg_relation_is_publishable(relation) then
+    return;
+  end if;
+
+  for suspect in
+    select min(attnum) as first, max(attnum) as last, array_agg(attname) as names, count(*) filter (where attgenerated = '') as streamed
+      from pg_attribute where attrelid = relation and attnum > 0 and (xmax = 0 or debezium.is_current(xmax))
+     group by lower(attname) having count(*) > 1
+  loop
+    -- Debezium 3.7 fails before it asks whether the table is captured.
+    return query
+      select format('case %s %s %s', relation, suspect.first, suspect.last),
+             suspect.streamed > 1 and (version >= '{3,7}' is true or exists (select from debezium.declared_table where id = relation)),
+             format('the columns %s of table %s differ only by case',
+                    (select string_agg(quote_ident(name), ' and ' order by name) from unnest(suspect.names) name), relation::regclass),
+             text 'Rename or drop one of them',
+             text 'If capture has already stopped, then also follow docs/change-data-capture.md, "Drop the position"'
+       where debezium.is_published(relation);
+  end loop;
+
+  -- Of PostgreSQL's own types, whose OIDs are below 16384, only arrays can have a fault.
+  for suspect in
+    select attnum, attname, fault.* from pg_attribute, debezium.conversion_fault(atttypid, atttypmod, own.relnamespace, version) fault
+     where attrelid = relation and attnum > 0 and attnotnull and attgenerated = '' and not attisdropped
+       and (atttypid >= 16384 or attndims > 0) and (xmax = 0 or debezium.is_current(xmax)) and fault.cause is not null
+  loop
+    return query
+      select format('column %s %s', relation, suspect.attnum), suspect.is_certain,
+             format('the column %I of table %s is not null, and %s', suspect.attname, relation::regclass, suspect.cause), suspect.fix,
+             text 'If capture does not resume, let the column accept NULL until it has, and send the table again'
+       where exists (select from debezium.declared_table where id = relation);
+  end loop;
+end $$;
+
+-- At its start, Debezium 3.0 expects labels of every type in the category of enums, even if no table uses the type.
+create or replace function debezium.obstacles_of_type(type oid, version integer[]) returns setof debezium.obstacle
+  language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+begin
+  return query
+    select format('type %s', oid), version = '{3,0}' is true,
+           format('Debezium 3.0 cannot start while the domain %s over an enum exists', oid::regtype),
+           text 'Use the enum itself instead of the domain, or set images.debezium to 3.7 or later', null::text
+      from pg_type where oid = type and typtype = 'd' and typcategory = 'E' and version >= '{3,7}' is not true;
+end $$;
+
+-- The dispatcher's rule, for the relations and types that a statement has named.
+create or replace function debezium.check_obstacles(relations oid[], types oid[]) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  version constant integer[] := debezium.configured_version();
+  -- A new name also concerns the tables that use another type of that name.
+  confused constant oid[] := array(
+    select oid from pg_type t
+     where typname = any (array(select relname from pg_class where oid = any (relations)
+                                union all select typname from pg_type where oid = any (types)))
+       and case when typtype <> 'c' then (debezium.namesake_of(t)).id is not null end
+  );
+  obstacle debezium.obstacle;
+begin
+  if confused <> '{}' then
+    relations := relations || array(select table_id from debezium.columns_of_types(confused));
+  end if;
+  for obstacle in
+    select o.* from unnest(relations) relation, debezium.obstacles_of_relation(relation, version) o
+    union
+    select o.* from unnest(types) type, debezium.obstacles_of_type(type, version) o
+  loop
+    -- Many migration tools print only the message, so the fix is a part of it.
+    if obstacle.is_certain and not exists (select from debezium.known_obstacle where id = obstacle.id) then
+      raise invalid_object_definition
+        using message = format('change data capture would stop for all tables: %s. %s', obstacle.description, obstacle.fix);
+    end if;
+    raise warning 'change data capture can stop for all tables: %. %', obstacle.description, obstacle.fix;
+  end loop;
+end $$;
+
+create or replace function debezium.all_obstacles(version integer[]) returns setof debezium.obstacle
+  language sql stable set search_path = pg_catalog, pg_temp set plan_cache_mode = force_generic_plan set jit = off as $$
+  select o.* from pg_class c, debezium.obstacles_of_relation(c.oid, version) o where c.relkind in ('r', 'p') and c.oid >= 16384
+  union
+  select o.* from pg_type t, debezium.obstacles_of_type(t.oid, version) o where t.typtype = 'd'
+$$;
+
+-- For the init Job, which an existing table must not fail.
+create or replace procedure debezium.note_obstacles()
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  obstacle debezium.obstacle;
+begin
+  delete from debezium.known_obstacle;
+  for obstacle in select * from debezium.all_obstacles(debezium.configured_version()) where is_certain loop
+    insert into debezium.known_obstacle values (obstacle.id);
+    raise warning 'change data capture can stop for all tables: %. %', obstacle.description, obstacle.fix;
+  end loop;
+end $$;

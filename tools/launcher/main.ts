@@ -60,7 +60,7 @@ async function main(command: string, args: readonly string[]): Promise<number> {
   if (command === "render") return renderCommand(args);
   const run = commands[command];
   if (run === undefined)
-    throw new UsageError(`Unknown command "${command}": use ${Object.keys(commands).join(", ")}, render`);
+    throw new UsageError(`Unknown command "${command}": use render, ${Object.keys(commands).join(", ")}`);
   const { help: wantsHelp, target: chosen, rest, monitoring, nodes } = parseArguments(command, args);
   if (wantsHelp) {
     print(help(command));

@@ -131,7 +131,7 @@ create or replace function debezium.search_describe(documents text, linked text[
          order by 1
       )
     )),
-    'slot', debezium.search_mark()
+    'slot', (select mark from debezium.search_slot)
   );
 $$;
 
@@ -139,7 +139,7 @@ $$;
 create or replace function debezium.search_revision() returns text
   language sql stable set search_path = pg_catalog, pg_temp set jit = off as $$
   with lasting as (select xmin, oid, relkind, relispartition from pg_class where relpersistence <> 't')
-  select concat_ws(' ', count(*), sum(hashtext(xmin::text)), left(pg_walfile_name(pg_current_wal_lsn()), 8), debezium.search_mark())
+  select concat_ws(' ', count(*), sum(hashtext(xmin::text)), left(pg_walfile_name(pg_current_wal_lsn()), 8), (select mark from debezium.search_slot))
     from (
       select xmin from lasting
       union all select xmin from pg_attribute

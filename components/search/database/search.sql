@@ -31,31 +31,24 @@ create table if not exists debezium.search_slot (
   mark uuid not null default gen_random_uuid()
 );
 insert into debezium.search_slot default values on conflict do nothing;
--- Migrations record gaps too. Each gap adds a row here, because two transactions that updated one row would wait for each other.
-create table if not exists debezium.search_gap (id uuid primary key default gen_random_uuid());
-create or replace function debezium.search_mark() returns text
-  language sql stable set search_path = pg_catalog, pg_temp as $$
-  select concat_ws(' ', mark, (select sum(uuid_hash_extended(id, 0)) from debezium.search_gap)) from debezium.search_slot;
-$$;
 create or replace function debezium.search_mark_slot() returns trigger
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
-  insert into debezium.search_gap default values;
+  update debezium.search_slot set mark = default;
   return null;
 end $$;
-revoke all on function debezium.search_mark, debezium.search_mark_slot from public;
-grant execute on function debezium.search_mark to :"reader";
-grant select on debezium.search_slot, debezium.search_gap to :"reader";
+revoke all on function debezium.search_mark_slot from public;
+grant select on debezium.search_slot to :"reader";
 
 -- The application's pg_dump reads every table.
-select format('grant select on debezium.search_report, debezium.search_slot, debezium.search_gap to %s', datdba::regrole)
+select format('grant select on debezium.search_report, debezium.search_slot to %s', datdba::regrole)
   from pg_database where datname = current_database()
 \gexec
 
 \ir describe.sql
 \ir reading.sql
 
--- Only once, because these statements lock a table that migrations write to.
+-- Only once, because these statements lock a table that the heartbeat writes to.
 select 'create or replace trigger search_mark_slot after insert on debezium.lost_slot for each row execute function debezium.search_mark_slot()',
        'alter table debezium.lost_slot enable always trigger search_mark_slot'
  where not exists (select from pg_trigger where (tgrelid, tgname, tgenabled) = ('debezium.lost_slot'::regclass, 'search_mark_slot', 'A'))

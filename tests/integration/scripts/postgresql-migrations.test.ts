@@ -115,14 +115,6 @@ describe("the triggers", () => {
     await app.query("create table payment.lines (product int references sale.products (code))");
     expect(await searchedColumns()).toBe("code kind");
   });
-
-  test("do not make two sessions wait for each other when both record a gap", async () => {
-    const mark = await valueOf("select debezium.search_mark()");
-    await superuser.query("begin; insert into debezium.lost_slot default values");
-    expect(primary.sql("set lock_timeout = '1s'; insert into debezium.lost_slot default values")).toBe("");
-    await superuser.query("commit; delete from debezium.lost_slot");
-    expect(await valueOf("select debezium.search_mark()")).not.toBe(mark);
-  });
 });
 
 describe("the Jobs", () => {

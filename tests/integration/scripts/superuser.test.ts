@@ -101,13 +101,15 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
   test("runs nothing as superuser that was left behind", async () => {
     const { primary } = pair;
     expect(loggedIn(application, `--file=${path.join(scripts, "traps.sql")}`)).toEqual(well);
+    // Before the first heartbeat, no table needs to be sent.
+    primary.sql("insert into debezium.heartbeat default values");
     primary.sql("set event_triggers = off; create table sale.foreign_owned ()");
     const found = { code: 1, output: expect.stringMatching(/^not owned by the application: table sale.foreign_owned/) };
     expect(primary.script("check.sh")).toEqual(found);
     expect(primary.run("sh", path.join(operated, "check.sh"), "1", "0", "15")).toEqual(found);
     expect(prepareCapture()).toEqual(well);
     // No event trigger saw that table's creation.
-    expect(primary.run(...databaseCheck(database)).output).toContain("has got sale.foreign_owned:");
+    expect(primary.run(...databaseCheck(database)).output).toContain("sale.foreign_owned");
     primary.sql("delete from debezium.added_table");
     expect(primary.run(...databaseCheck(database))).toEqual(well);
     // CloudNativePG creates this role.

@@ -12,6 +12,7 @@
 
 set event_triggers = off;
 set jit = off;
+\i locks.sql
 
 -- The application could replace the functions in a schema of its own, and they run as superuser.
 do $$
@@ -43,11 +44,7 @@ alter role :"cdc_user" set default_transaction_isolation = 'read committed';
 -- The heartbeat lets the slot advance while only other databases and tables are written to; signals request snapshots.
 create schema if not exists debezium;
 -- Not every database lets everybody connect.
-select format('grant connect on database %I to %I', current_database(), rolname) from pg_roles role
- where rolname in (:'cdc_user', 'pg_monitor') and not exists (
-   select from pg_database, aclexplode(datacl) where datname = current_database() and grantee = role.oid and privilege_type = 'CONNECT'
- )
-\gexec
+select pg_temp.grant_connect(:'cdc_user'), pg_temp.grant_connect('pg_monitor');
 grant usage on schema debezium to :"cdc_user";
 create table if not exists debezium.heartbeat (
   id integer primary key default 1 check (id = 1),

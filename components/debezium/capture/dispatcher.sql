@@ -8,12 +8,13 @@ create or replace function debezium.prepare_table(table_id oid) returns boolean
   language plpgsql set search_path = pg_catalog, pg_temp set event_triggers = off as $$
 declare
   is_published constant boolean := pg_relation_is_publishable(table_id) and debezium.is_published(table_id);
-  is_done constant boolean := debezium.identify_rows_of(table_id, is_published);
+  statement constant text := case when is_published then debezium.change_of_read_right(table_id) end;
 begin
-  if is_published then
-    perform debezium.set_read_right(table_id);
+  if statement is not null then
+    -- GRANT takes no lock itself. Without one, another session's DDL could fail with "tuple concurrently updated".
+    execute format('lock table only %s in share update exclusive mode; %s', table_id::regclass, statement);
   end if;
-  return is_done;
+  return debezium.identify_rows_of(table_id, is_published);
 end $$;
 
 -- `tables` may have other relations too. Only a table in `named` can make the statement fail, so that a drop is never refused.

@@ -12,6 +12,9 @@ begin
       set local plan_cache_mode = force_generic_plan;
       set local enable_seqscan = off;
       begin
+        if debezium.is_published(table_id) and debezium.change_of_read_right(table_id) is not null then
+          perform pg_temp.lock_rights(table_id);
+        end if;
         if not debezium.prepare_table(table_id) then
           busy := busy || table_id;
         end if;

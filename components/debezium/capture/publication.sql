@@ -1,6 +1,6 @@
 -- Brings the publication and the existing tables to what the settings declare.
 
-select format('grant usage on schema %I to %I', schema, :'cdc_user')
+select format('select pg_temp.lock_catalog(''pg_namespace''); grant usage on schema %I to %I', schema, :'cdc_user')
   from unnest(string_to_array(:'schemas', ' ')) as schema
  where not exists (select from pg_namespace, aclexplode(nspacl) where nspname = schema and grantee = quote_ident(:'cdc_user')::regrole)
 \gexec
@@ -14,6 +14,7 @@ select format('alter default privileges for role %I in schema %I grant select on
 \gexec
 
 -- A table needs its replica identity before it is published, or its updates would fail in between.
+select pg_temp.await_migrations(array(select debezium.unpublished_schemas()));
 \ir existing-tables.sql
 
 -- A publication of schemas includes tables that are created later. Only a superuser can create it.

@@ -1,6 +1,7 @@
 -- PostgreSQL publishes the changes of a partition as changes of its partitioned table. In a snapshot, Debezium would read both. So
 -- cdc_user may read the partitioned table, which includes all its rows, but not a partition by its own name.
-create or replace function debezium.set_read_right(table_id regclass) returns void
+-- This function returns the GRANT or REVOKE that a published table needs, or null.
+create or replace function debezium.change_of_read_right(table_id regclass) returns text
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
   reader regrole;
@@ -13,9 +14,6 @@ begin
     into reader, is_partition, may_read
     from debezium.declaration d cross join to_regrole(quote_ident(d.role)) own
     left join pg_class c on c.oid = table_id and (c.xmax = 0 or debezium.is_current(c.xmax));
-  if may_read = is_partition then
-    -- GRANT takes no lock itself. Without one, another session's DDL could fail with "tuple concurrently updated".
-    execute format('lock table only %s in share update exclusive mode', table_id);
-    execute format(case when is_partition then 'revoke select on %s from %s' else 'grant select on %s to %s' end, table_id, reader);
-  end if;
+  return case when is_partition and may_read then format('revoke select on %s from %s', table_id, reader)
+              when not (is_partition or may_read) then format('grant select on %s to %s', table_id, reader) end;
 end $$;

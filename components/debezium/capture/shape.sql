@@ -37,6 +37,7 @@ call pg_temp.define_view('debezium.table_shape', $$
                when t.output in ('int2out', 'int4out', 'int8out') then 'integer'
                when t.output in ('timestamp_out', 'time_out') and t.modifier between 0 and 3 then t.output || ' milliseconds'
                when t.output = 'numeric_out' and t.modifier >= 0 then 'decimal ' || (t.modifier - 4) % 2048
+               when t.output = 'timestamptz_out' and t.modifier between 0 and 5 then t.output || ' ' || t.modifier
                when t.output = 'bpcharout' then 'padded ' || t.modifier
                else t.output
              end || case when attgenerated <> '' then ' generated' else '' end as entry) form

@@ -34,7 +34,8 @@ insert into debezium.search_slot default values on conflict do nothing;
 create or replace function debezium.search_mark_slot() returns trigger
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
-  update debezium.search_slot set mark = default;
+  -- The workers notice by themselves when one of their tables is replaced or rewritten, so those gaps need not disturb every collection.
+  update debezium.search_slot set mark = default where new.tables is null or new.cause ^@ 'a table was captured again';
   return null;
 end $$;
 revoke all on function debezium.search_mark_slot from public;

@@ -173,6 +173,11 @@ describe("the catalog", () => {
     expect(await changed(() => superuser("select debezium.create_slot(); delete from debezium.lost_slot"))).toEqual([
       "log",
     ]);
+    const recreate = async () => {
+      await app.query("create table sale.import as select 1; drop table sale.import; create table sale.import ()");
+      expect(superuser("select debezium.problems()")).toContain("(sale.import)");
+    };
+    expect(await changed(recreate)).toEqual([]);
     expect(await changed(() => app.query(`begin; drop table sale.products cascade`))).toEqual([]);
     await app.query("rollback");
   });

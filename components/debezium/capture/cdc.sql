@@ -93,8 +93,9 @@ begin;
 \ir heartbeat.sql
 \ir requests.sql
 \ir follow.sql
-\ir limits.sql
 \ir notices.sql
+\ir limits.sql
+\ir connector-caches.sql
 \ir known-tables.sql
 \ir lost-worker.sql
 \ir problems.sql

@@ -29,7 +29,7 @@ begin
       select longer, size + 1 from walk, lateral (
         select longer from unnest(array[prefix || substr(given, size + 1, 1), prefix || '_']) longer
          where substr(given, size + 1, 1) <> '_'
-           and (select relname from pg_class where relname >= longer order by relname limit 1) ^@ longer
+           and (given ^@ longer or (select relname from pg_class where relname >= longer order by relname limit 1) ^@ longer)
         union all (
           with recursive sibling (longer) as (
             select (select left(relname, size + 1) from pg_class where relname > prefix order by relname limit 1)
@@ -45,10 +45,9 @@ end $$;
 
 -- Before 3.3, Debezium reads a table's columns with its name as a LIKE pattern, and fails if it gets a column twice. It does so for
 -- every published table and partition, captured or not.
-create or replace function debezium.obstacles_in_name(relation oid, own_name name, version integer[]) returns setof debezium.obstacle
+create or replace function debezium.obstacles_in_name(relation oid, names name[], version integer[]) returns setof debezium.obstacle
   language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 declare
-  names constant name[] := debezium.similar_names(own_name);
   schema constant text := (pg_identify_object_as_address('pg_class'::regclass, relation, 0)).object_names[1];
   other oid;
 begin
@@ -74,23 +73,11 @@ begin
   end loop;
 end $$;
 
-create or replace function debezium.obstacles_of_relation(relation oid, version integer[]) returns setof debezium.obstacle
+create or replace function debezium.obstacles_in_columns(relation oid, schema oid, version integer[]) returns setof debezium.obstacle
   language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 declare
-  own record;
   suspect record;
 begin
-  select relname, relnamespace, relispartition into own from pg_class
-   where oid = relation and relkind in ('r', 'p', 'v', 'm', 'f') and relpersistence <> 't' and (xmax = 0 or debezium.is_current(xmax));
-  if not found then
-    return;
-  elsif version >= '{3,3}' is not true then
-    return query select * from debezium.obstacles_in_name(relation, own.relname, version);
-  end if;
-  if own.relispartition or not pg_relation_is_publishable(relation) then
-    return;
-  end if;
-
   for suspect in
     select min(attnum) as first, max(attnum) as last, array_agg(attname) as names, count(*) filter (where attgenerated = '') as streamed
       from pg_attribute where attrelid = relation and attnum > 0 and (xmax = 0 or debezium.is_current(xmax))
@@ -109,7 +96,7 @@ begin
 
   -- Of PostgreSQL's own types, whose OIDs are below 16384, only arrays can have a fault.
   for suspect in
-    select attnum, attname, fault.* from pg_attribute, debezium.conversion_fault(atttypid, atttypmod, own.relnamespace, version) fault
+    select attnum, attname, fault.* from pg_attribute, debezium.conversion_fault(atttypid, atttypmod, schema, version) fault
      where attrelid = relation and attnum > 0 and attnotnull and attgenerated = '' and not attisdropped
        and (atttypid >= 16384 or attndims > 0) and (xmax = 0 or debezium.is_current(xmax)) and fault.cause is not null
   loop
@@ -119,6 +106,33 @@ begin
              text 'If capture does not resume, let the column accept NULL until it has, and send the table again'
        where exists (select from debezium.declared_table where id = relation);
   end loop;
+end $$;
+
+-- One query clears most relations, which keeps the application's statements cheap.
+create or replace function debezium.obstacles_of_relation(relation oid, version integer[]) returns debezium.obstacle[]
+  language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+declare
+  obstacles debezium.obstacle[] := '{}';
+  own record;
+  names name[];
+begin
+  select relname, relnamespace, exists (select from pg_class where relname = c.relname and oid <> relation) as has_namesake,
+         not relispartition and exists (
+           select from pg_attribute
+            where attrelid = relation and attnum > 0 and (attname <> lower(attname) or attnotnull and (atttypid >= 16384 or attndims > 0))
+         ) as has_suspect_column
+    into own from pg_class c
+   where oid = relation and relkind in ('r', 'p', 'v', 'm', 'f') and relpersistence <> 't' and (xmax = 0 or debezium.is_current(xmax));
+  if found and version >= '{3,3}' is not true then
+    names := debezium.similar_names(own.relname);
+    if own.has_namesake or cardinality(names) > 1 then
+      obstacles := array(select debezium.obstacles_in_name(relation, names, version));
+    end if;
+  end if;
+  if own.has_suspect_column and pg_relation_is_publishable(relation) then
+    obstacles := obstacles || array(select debezium.obstacles_in_columns(relation, own.relnamespace, version));
+  end if;
+  return obstacles;
 end $$;
 
 -- At its start, Debezium 3.0 expects labels of every type in the category of enums, even if no table uses the type.
@@ -137,23 +151,27 @@ create or replace function debezium.check_obstacles(relations oid[], types oid[]
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
   version constant integer[] := debezium.configured_version();
-  -- A new name also concerns the tables that use another type of that name.
-  confused constant oid[] := array(
-    select oid from pg_type t
-     where typname = any (array(select relname from pg_class where oid = any (relations)
-                                union all select typname from pg_type where oid = any (types)))
-       and case when typtype <> 'c' then (debezium.namesake_of(t)).id is not null end
-  );
+  obstacles debezium.obstacle[] := '{}';
   obstacle debezium.obstacle;
+  relation oid;
+  type pg_type;
 begin
-  if confused <> '{}' then
-    relations := relations || array(select table_id from debezium.columns_of_types(confused));
-  end if;
-  for obstacle in
-    select o.* from unnest(relations) relation, debezium.obstacles_of_relation(relation, version) o
-    union
-    select o.* from unnest(types) type, debezium.obstacles_of_type(type, version) o
+  -- A new name also concerns the tables that use another type of that name.
+  for type in
+    select * from pg_type
+     where typtype <> 'c' and typname = any (array(
+       select relname from pg_class where oid = any (relations) union all select typname from pg_type where oid = any (types)))
   loop
+    obstacles := obstacles || array(select debezium.obstacles_of_type(type.oid, version) where type.oid = any (types));
+    if (debezium.namesake_of(type)).id is not null then
+      relations := array(select unnest(relations) union select table_id from debezium.columns_of_types(array[type.oid]));
+    end if;
+  end loop;
+  foreach relation in array relations loop
+    obstacles := obstacles || debezium.obstacles_of_relation(relation, version);
+  end loop;
+
+  foreach obstacle in array obstacles loop
     -- Many migration tools print only the message, so the fix is a part of it.
     if obstacle.is_certain and not exists (select from debezium.known_obstacle where id = obstacle.id) then
       raise invalid_object_definition
@@ -163,9 +181,22 @@ begin
   end loop;
 end $$;
 
+-- Debezium 3.7 parses a change with the types that its columns have when it reads the change. Whether that fails depends on the types,
+-- the values and what Debezium has cached, so this is only a warning.
+create or replace function debezium.check_new_type(table_id regclass) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  if debezium.configured_version() < '{3,7}' is not true
+     and pg_stat_get_xact_tuples_inserted(table_id) + pg_stat_get_xact_tuples_updated(table_id) + pg_stat_get_xact_tuples_deleted(table_id) > 0
+     and debezium.is_published(table_id) then
+    raise warning 'change data capture can stop for all tables: Debezium 3.7 may parse the rows just written to % with a column''s new type.'
+      ' Change types in a migration of their own, and check `npm run status` afterwards', table_id;
+  end if;
+end $$;
+
 create or replace function debezium.all_obstacles(version integer[]) returns setof debezium.obstacle
   language sql stable set search_path = pg_catalog, pg_temp set plan_cache_mode = force_generic_plan set jit = off as $$
-  select o.* from pg_class c, debezium.obstacles_of_relation(c.oid, version) o where c.relkind in ('r', 'p') and c.oid >= 16384
+  select o.* from pg_class c, unnest(debezium.obstacles_of_relation(c.oid, version)) o where c.relkind in ('r', 'p') and c.oid >= 16384
   union
   select o.* from pg_type t, debezium.obstacles_of_type(t.oid, version) o where t.typtype = 'd'
 $$;

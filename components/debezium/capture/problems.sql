@@ -93,6 +93,7 @@ begin
 
   return query select n.problem from debezium.problems_of_all_names() n;
   return query select debezium.problems_of_obstacles();
+  return query select debezium.problems_of_unread_migrations();
   return query select debezium.problems_of_identities();
   return query select debezium.problems_of_gaps();
   return query select debezium.problems_of_requests();

@@ -1,0 +1,70 @@
+-- Debezium caches each table's columns and each type. In the cases below, the cache no longer fits the changes that it reads, and events
+-- would have wrong values without any error.
+
+-- Debezium assigns a change's values to columns by position, and changes lack generated columns. When it has read such a table's
+-- columns from the catalog, each value after a generated column lands in the wrong column, until PostgreSQL describes the table again.
+create or replace function debezium.can_shift(table_id oid) returns boolean
+  language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+begin
+  return (
+    select min(attnum) filter (where attgenerated <> '') < max(attnum) filter (where attgenerated = '')
+      from pg_attribute where attrelid = table_id and not attisdropped
+  ) is true;
+end $$;
+
+-- A blocking snapshot reads the columns of all tables from the catalog. This follows its signal, in the same transaction: after a
+-- change of the publication, PostgreSQL describes each table again before the table's next change.
+create or replace function debezium.describe_tables_again() returns void
+  language plpgsql set search_path = pg_catalog, pg_temp set event_triggers = off as $$
+begin
+  if not exists (select from debezium.declared_table where id in (select attrelid from pg_attribute where attgenerated <> '')) then
+    return;
+  end if;
+  -- Another thread pauses the stream a moment after the signal, and a description that Debezium read before that would be lost. So
+  -- it first gets ten descriptions of the layer's tables, for each of which it waits for several queries.
+  for round in 1..5 loop
+    execute format('alter publication %I set (publish_via_partition_root)', (select publication from debezium.declaration));
+    update debezium.heartbeat set at = at;
+    update debezium.reader set active_at = active_at;
+  end loop;
+end $$;
+
+-- The enums that the running Debezium may have cached, as the heartbeat first saw them.
+create table if not exists debezium.cached_enum (schema oid, name text, id oid not null, labels text[] not null, primary key (schema, name));
+
+-- Restarts Debezium's task if it would misread a captured table, and raises a notice for the rows that it may have misread so far.
+--   * It knows an enum that was made again, as drizzle-kit does to remove a label, by its former OID. Arrays of it arrive as null.
+--   * When version 3.7 meets a label that it does not know, it reads the table's columns from the catalog.
+create or replace function debezium.check_cached_enums(is_new_session boolean) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp set jit = off as $$
+declare
+  misread regclass[];
+begin
+  delete from debezium.cached_enum where is_new_session;
+  with present as (
+    select typnamespace as schema, typname::text collate "default" as name, t.oid as id, typarray, labels
+      from (select enumtypid, array_agg(enumlabel::text collate "default") as labels from pg_enum group by enumtypid) e
+      join pg_type t on t.oid = enumtypid
+  ),
+  noted as (insert into debezium.cached_enum select schema, name, id, labels from present on conflict do nothing),
+  changed as materialized (
+    select p.id, p.typarray, p.id <> c.id as is_remade, not p.labels <@ c.labels as has_new_label
+      from present p join debezium.cached_enum c using (schema, name)
+  )
+  select array_agg(table_id) into misread from (
+    select table_id from debezium.columns_of_types(array(select typarray from changed where is_remade))
+    union
+    select table_id from debezium.columns_of_types(array(select id from changed where has_new_label))
+     where debezium.known_version() >= '{3,7}' and debezium.can_shift(table_id)
+  ) used where exists (select from debezium.declared_table t where t.id = table_id);
+
+  -- A restart during a blocking snapshot can skip changes, so a later heartbeat does it.
+  if misread is null or (select is_blocking from debezium.reader) then
+    return;
+  end if;
+  perform pg_terminate_backend(s.active_pid) from pg_replication_slots s join debezium.declaration d on s.slot_name = d.slot;
+  perform debezium.note_outdated(name, 'Debezium may have misread rows after an enum changed')
+     from debezium.declared_table where case when id = any (misread) then debezium.may_have_rows(id) end;
+  delete from debezium.cached_enum;
+  update debezium.reader set active_at = now();
+end $$;

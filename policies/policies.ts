@@ -86,7 +86,9 @@ function observed(policy: PackPolicy, shared: SharedExemptions, inputs: PreviewI
     ...policy,
     validateResource: (args, report) => {
       inputs.remember(args);
-      on([args], () => validateResource?.(args, report));
+      // The exemptions and baseline entries of a skipped object are needed once it is created.
+      if (inputs.isSkipped(args)) shared.noteUndetermined(controlsOf(policy));
+      else on([args], () => validateResource?.(args, report));
     },
     validateStack: (args, report) => {
       const resources = inputs.complete(args.resources);

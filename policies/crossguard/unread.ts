@@ -1,22 +1,9 @@
 import { providerName } from "../kubernetes/clusters.ts";
-import { objectsOf, titleOfResource, unreadableList, type KindFilter, type Resource } from "../kubernetes/objects.ts";
-import { renderedTypes } from "../kubernetes/preview-inputs.ts";
+import { isUnreadableList } from "../kubernetes/hiding-places.ts";
+import { objectsOf, titleOfResource } from "../kubernetes/objects.ts";
 import type { PackPolicy } from "./policy.ts";
 import { Reporter } from "./report.ts";
 import type { SharedExemptions } from "./shared-exemptions.ts";
-
-const isUnreadableList: KindFilter = (group, kind) => group === unreadableList.group && kind === unreadableList.kind;
-
-/** Describes each resource that may hide an object of one of these kinds, so that its absence proves nothing. */
-export function hidingPlacesOf(resources: readonly Resource[], kinds: readonly string[]): readonly string[] {
-  const mayHold = ({ type }: Resource) =>
-    renderedTypes.test(type) ||
-    type === "kubernetes:core/v1:List" ||
-    kinds.includes(type.slice(type.lastIndexOf(":") + 1).replace(/(List|Patch)$/, ""));
-  return resources
-    .filter((resource) => (resource.isUnread || objectsOf(resource, isUnreadableList).length > 0) && mayHold(resource))
-    .map((resource) => `${titleOfResource(resource)}, whose objects are unknown`);
-}
 
 /** Makes a policy also report the resources whose objects it cannot see, as any of them may violate it. */
 export function withUnread(policy: PackPolicy, shared: SharedExemptions): PackPolicy {
@@ -31,13 +18,18 @@ export function withUnread(policy: PackPolicy, shared: SharedExemptions): PackPo
     validateStack: (args, report) => {
       policy.validateStack?.(args, report);
       for (const resource of args.resources) {
-        if (!resource.isUnread) continue;
+        if (!resource.unread) continue;
         const { type, name, urn, provider } = resource;
         const kind = type.slice(type.lastIndexOf(":") + 1);
         new Reporter(policy, args.getConfig(), shared, report).reportUndeterminedOnce(
           { kind, name, urn, namespace: undefined, provider: provider && providerName(provider.name) },
           `${titleOfResource(resource)} was not checked:`,
-          ["it shows no objects, as happens in a preview while its inputs or its provider's settings are unknown"],
+          [
+            "it shows no objects, as happens in a preview while its inputs or its provider's settings are unknown",
+            ...(resource.unread.unrelated?.size
+              ? ["if it supplies what other workloads are reported to lack, add their Namespace to its dependsOn"]
+              : []),
+          ],
         );
       }
     },

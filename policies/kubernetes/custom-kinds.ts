@@ -120,6 +120,15 @@ export function isConfiguration(group: string, kind: string): boolean {
   );
 }
 
+/** Whether a field such as `hostNetwork` in a kind is a rule about pods, or a chart's value, rather than a setting. */
+export function describesOtherPods(group: string, kind: string): boolean {
+  return (
+    /(Constraints?|Exception|Policy|PolicyGroup)$/.test(kind) ||
+    group.endsWith(".gatekeeper.sh") ||
+    deploysManifests(group, kind)
+  );
+}
+
 function isListed(kinds: KindsByGroup, group: string, kind: string): boolean {
   return Object.hasOwn(kinds, group) && (kinds[group] ?? []).includes(kind);
 }

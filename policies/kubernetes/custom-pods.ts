@@ -1,4 +1,4 @@
-import { copiesTemplate, mayCreatePods } from "./custom-kinds.ts";
+import { copiesTemplate, describesOtherPods, mayCreatePods } from "./custom-kinds.ts";
 import {
   isChecked,
   objectsOf,
@@ -7,6 +7,7 @@ import {
   type PodTemplate,
   type Resource,
 } from "./objects.ts";
+import { hasPodSettings, isSwitchedOff } from "./pod-settings.ts";
 import { redacted } from "./properties.ts";
 import { Notes, type Value } from "./value.ts";
 
@@ -18,9 +19,13 @@ export function checkedObjectsOf(resource: Resource): readonly KubernetesObject[
   if (objects.every(({ group, kind }) => isChecked(group, kind))) return objects;
   return objects.flatMap((object) => {
     if (isChecked(object.group, object.kind)) return [object];
-    return templatesIn(object).map(({ id, metadata, spec }) => {
+    return templatesIn(object).map(({ metadata, spec, ...rest }) => {
       const notes = new Notes();
-      return { ...object, notes, template: { id, metadata: metadata.withNotes(notes), spec: spec.withNotes(notes) } };
+      return {
+        ...object,
+        notes,
+        template: { ...rest, metadata: metadata.withNotes(notes), spec: spec.withNotes(notes) },
+      };
     });
   });
 }
@@ -32,7 +37,8 @@ export function checkedObjectsOf(resource: Resource): readonly KubernetesObject[
 export function templatesIn({ group, kind, value }: KubernetesObject): readonly PodTemplate[] {
   const root = value.withNotes(new Notes());
   const start = copiesTemplate(group, kind) ? root : root.asPartial();
-  return ["spec", "template"].flatMap((key) => search(start.get(key), start, [key]));
+  const found = ["spec", "template"].flatMap((key) => search(start.get(key), start, [key]));
+  return describesOtherPods(group, kind) ? found.filter(({ isSettingsOnly }) => !isSettingsOnly) : found;
 }
 
 const maxDepth = 16;
@@ -44,10 +50,16 @@ function search(value: Value, holder: Value, path: readonly string[]): readonly 
   if (path.length > maxDepth + 1) return [];
   if (value.isList) return value.items().flatMap((item) => search(item, item, [...path, nameOf(item)]));
   if (!value.isMap) return [];
-  if (hasContainers(value)) return [{ id: path.join("."), metadata: holder.get("metadata"), spec: value }];
-  return value
-    .fields()
-    .flatMap(([key, child]) => (chartValues.includes(key) ? [] : search(child, value, [...path, key])));
+  const template = { id: path.join("."), metadata: holder.get("metadata"), spec: value };
+  const isPod = hasContainers(value);
+  if (isPod && !value.isPartial) return [template];
+  const below = value.fields().flatMap(([key, child]) => {
+    const isRead = isPod && /^(init|ephemeral)?containers$/i.test(key);
+    return isRead || chartValues.includes(key) ? [] : search(child, value, [...path, key]);
+  });
+  if (isPod) return [template, ...below];
+  if (isSwitchedOff(value)) return below.filter(({ isSettingsOnly }) => !isSettingsOnly);
+  return hasPodSettings(value) ? [{ ...template, spec: value.asPartial(), isSettingsOnly: true }, ...below] : below;
 }
 
 function nameOf(item: Value): string {

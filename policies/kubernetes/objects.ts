@@ -15,8 +15,18 @@ export interface Resource {
   readonly parent?: { readonly urn: string };
   /** The resources that each input depends on. */
   readonly propertyDependencies?: Readonly<Record<string, readonly { readonly urn: string }[]>>;
-  /** Pulumi shows none of its objects in this run. */
-  readonly isUnread?: boolean;
+  readonly dependencies?: readonly { readonly urn: string }[];
+  /** Set if Pulumi shows none of its objects in this run. */
+  readonly unread?: Unread;
+}
+
+/** Where the objects that Pulumi does not show can be. An omitted field means anywhere. */
+export interface Unread {
+  readonly namespaces?: readonly string[];
+  /** If `namespaces` is omitted: those that the stack creates, and to which nothing ties the resource. */
+  readonly unrelated?: ReadonlySet<string | undefined>;
+  /** The URNs of the providers that may create them. */
+  readonly providers?: ReadonlySet<string | undefined>;
 }
 
 /** A Kubernetes object that a resource creates. */
@@ -49,6 +59,8 @@ export interface PodTemplate {
   readonly spec: Value;
   /** In a custom resource: the path of the spec, with the names of list items in place of their positions. */
   readonly id?: string;
+  /** It lists no containers, but only adjusts the pods of an operator. */
+  readonly isSettingsOnly?: boolean;
 }
 
 interface ResourceType {
@@ -88,9 +100,9 @@ const types = new Map<string, ResourceType | undefined>();
 
 /** The Kubernetes objects of a resource: the object, the items of a list, or none if the filter excludes the kind. */
 export function objectsOf(resource: Resource, filter: KindFilter = isChecked): readonly KubernetesObject[] {
-  const type = cached(resource.type);
+  const type = resourceTypeOf(resource.type);
   const isList = type?.form === "list";
-  if (type === undefined || resource.isUnread || !(isList || filter(type.group, type.kind))) return [];
+  if (type === undefined || resource.unread || !(isList || filter(type.group, type.kind))) return [];
   const notes = new Notes();
   const root = Value.root(resource.props, notes, { partial: type.form === "patch" });
   if (!isList) return [objectAt({ value: root, type, notes }, resource)];
@@ -156,7 +168,7 @@ export function titleOfResource({ type, name }: Resource): string {
   return printable(`${type.slice(type.lastIndexOf(":") + 1)} ${name}`);
 }
 
-function cached(token: string): ResourceType | undefined {
+export function resourceTypeOf(token: string): ResourceType | undefined {
   if (!types.has(token)) types.set(token, parseType(token));
   return types.get(token);
 }

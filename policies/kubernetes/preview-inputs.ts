@@ -2,41 +2,62 @@
  * Stack policies get the outputs of resources. While a setting of a provider is unknown, such as the kubeconfig of a
  * cluster that the same stack creates, Pulumi does not call the provider, and its resources have no outputs.
  */
-import { isUnnamed, objectsOf, type Resource } from "./objects.ts";
-import { containsUnknown, isPlainObject, isSecret, withoutProxy } from "./properties.ts";
+import { isUnnamed, objectsOf, resourceTypeOf, type Resource } from "./objects.ts";
+import { containsUnknown, hasProperties, isPlainObject, isSecret, withoutProxy } from "./properties.ts";
+import { markUnrendered, renderedTypes, type SeenInputs } from "./unrendered.ts";
 import { Notes, Value } from "./value.ts";
 
-/** Components whose objects the provider renders. It renders none while its settings or their inputs are unknown. */
-export const renderedTypes = /^kubernetes:(yaml|kustomize|helm\.sh)(\/v\d)?:(ConfigFile|ConfigGroup|Directory|Chart)$/;
-
-/** The inputs of the resources that will have no outputs. */
-export class PreviewInputs {
-  private readonly inputs = new Map<string, unknown>();
+/** Remembers what the inputs of resources tell about the outputs that they will lack. */
+export class PreviewInputs implements SeenInputs {
+  readonly inputs = new Map<string, unknown>();
+  readonly withoutInputs = new Set<string>();
+  readonly unknownProviders = new Set<string | undefined>();
   private readonly completed = new WeakMap<readonly Resource[], readonly Resource[]>();
+  private lastProps: unknown;
+  private lastUrn = "";
 
   remember({ urn, props, provider, type }: Resource): void {
-    if (provider !== undefined && type.startsWith("kubernetes:") && containsUnknown(withoutProxy(provider.props)))
+    // Each policy passes the same resource.
+    if (props === this.lastProps && urn === this.lastUrn) return;
+    [this.lastProps, this.lastUrn] = [props, urn];
+    if (type === "pulumi:pulumi:Stack")
+      for (const each of [this.inputs, this.withoutInputs, this.unknownProviders]) each.clear();
+    else if (!hasProperties(props)) this.withoutInputs.add(urn);
+    else if (type === "pulumi:providers:kubernetes" && containsUnknown(withoutProxy(props)))
+      this.unknownProviders.add(urn);
+    else if (renderedTypes.test(type) || (isObjectType(type) && containsUnknown(withoutProxy(provider?.props))))
       this.inputs.set(urn, withoutProxy(props));
   }
 
-  /** The stack with inputs in place of missing outputs. Where both are missing, a resource is marked as unread. */
+  /**
+   * Whether `--target` or `--exclude` leaves out the creation of an object, so that it will not exist. Pulumi passes it
+   * without inputs, whereas any other object has at least its kind.
+   */
+  isSkipped({ type, urn, props }: Resource): boolean {
+    return this.withoutInputs.has(urn) && isObjectType(type) && !hasProperties(props);
+  }
+
+  /** The stack as it will exist, with inputs in place of missing outputs. */
   complete(resources: readonly Resource[]): readonly Resource[] {
     let stack = this.completed.get(resources);
     if (stack === undefined) {
-      const parents = new Set(resources.map(({ parent }) => parent?.urn));
-      stack = withNamespaces(resources.map((resource) => this.withInputs(resource, parents)));
+      const all = markUnrendered(withNamespaces(resources.map((resource) => this.withInputs(resource))), this);
+      stack = all.filter((resource) => !this.isSkipped(resource));
       this.completed.set(resources, stack);
     }
     return stack;
   }
 
-  private withInputs(resource: Resource, parents: ReadonlySet<string | undefined>): Resource {
+  private withInputs(resource: Resource): Resource {
     const { type, urn, props } = resource;
-    if (renderedTypes.test(type)) return parents.has(urn) ? resource : { ...resource, isUnread: true };
-    if (!type.startsWith("kubernetes:") || Object.keys(withoutProxy(props) as object).length > 0) return resource;
+    if (hasProperties(props) || !isObjectType(type)) return resource;
     const inputs = this.inputs.get(urn);
-    return inputs === undefined ? { ...resource, isUnread: true } : withName({ ...resource, props: inputs });
+    return inputs === undefined ? { ...resource, unread: {} } : withName({ ...resource, props: inputs });
   }
+}
+
+function isObjectType(type: string): boolean {
+  return resourceTypeOf(type) !== undefined && !renderedTypes.test(type);
 }
 
 /** Names an object as the provider will. A baseline ignores the suffix, so any digits can stand for the random ones. */

@@ -22,8 +22,13 @@ export function isUnknownValue(raw: unknown): boolean {
   return raw.length === 36 ? unknownMarkers.has(raw) : raw === redacted;
 }
 
+/** Whether a value waits for the update. A secret that Pulumi cannot decrypt does not. */
 export function containsUnknown(raw: unknown): boolean {
-  return typeof raw === "object" && raw !== null ? Object.values(raw).some(containsUnknown) : isUnknownValue(raw);
+  return typeof raw === "object" && raw !== null ? Object.values(raw).some(containsUnknown) : unknownMarkers.has(raw);
+}
+
+export function hasProperties(props: unknown): boolean {
+  return Object.keys(withoutProxy(props) as object).length > 0;
 }
 
 export function isPlainObject(raw: unknown): raw is Record<string, unknown> {

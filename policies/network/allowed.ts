@@ -8,7 +8,7 @@ export function isolated(model: NetworkModel, pods: Endpoint, direction: Directi
   return anyOf([
     ...pods.policies.map((policy) => policy.isolates[direction]),
     ...pods.possiblePolicies.map((policy) => allOf(["maybe", policy.isolates[direction]])),
-    model.hasOtherPolicies(pods.namespace) ? "maybe" : "no",
+    model.hasOtherPolicies(pods, direction) ? "maybe" : "no",
   ]);
 }
 
@@ -28,7 +28,7 @@ export function allowed(
     isOpen,
     ...pods.policies.map(by),
     ...pods.possiblePolicies.map((policy) => allOf(["maybe", by(policy)])),
-    model.hasOtherPolicies(pods.namespace) ? "maybe" : "no",
+    model.hasOtherPolicies(pods, direction) ? "maybe" : "no",
   ]);
 }
 

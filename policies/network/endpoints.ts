@@ -19,10 +19,6 @@ export interface Namespace {
   readonly workloads: Workload[];
   readonly policies: NetworkPolicy[];
   readonly services: Service[];
-  /** Objects that may create pods here and that the model does not read. */
-  readonly unreadPods: string[];
-  /** Descriptions of unread objects that may allow or deny connections here. */
-  readonly unreadPolicies: string[];
 }
 
 /** Pods that network policies may select. */
@@ -64,8 +60,6 @@ export function namespaceOf(name: string, object?: KubernetesObject, labels: Lab
     workloads: [],
     policies: [],
     services: [],
-    unreadPods: [],
-    unreadPolicies: [],
   };
 }
 

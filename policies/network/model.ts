@@ -1,11 +1,22 @@
 import { intersects, parseCidr, contains, type Cidr } from "../kubernetes/cidr.ts";
+import { push } from "../kubernetes/group-by.ts";
+import { reaches } from "../kubernetes/hiding-places.ts";
 import type { Resource } from "../kubernetes/objects.ts";
 import { nameLabel, type Endpoint, type Namespace, type Workload } from "./endpoints.ts";
 import { unknownLabel, generatedValue, type LabelValue } from "./labels.ts";
-import { isAddress, isPods, type AddressPeer, type NetworkPolicy, type Peer, type PodPeer } from "./objects.ts";
+import {
+  isAddress,
+  isPods,
+  type AddressPeer,
+  type Direction,
+  type NetworkPolicy,
+  type Peer,
+  type PodPeer,
+} from "./objects.ts";
 import { ExternalPods } from "./external-pods.ts";
 import { decide, requiredValue, requiresOneValue, everything, selectsAll, type Selector } from "./selector.ts";
 import { NetworkStack } from "./stack.ts";
+import { applicationLabels, type UnseenPods } from "./unseen-pods.ts";
 import { allOf, not, verdict, type Verdict } from "./verdict.ts";
 
 /** The workloads of the stack that a selector selects. */
@@ -30,6 +41,7 @@ export class NetworkModel extends NetworkStack {
   private readonly byLabel = new Map<string, Workload[]>();
   private readonly incompleteLabels = new Map<Namespace, Workload[]>();
   private readonly externalPodsByNamespace = new Map<Namespace, ExternalPods>();
+  private readonly applications = new Map<string, ReadonlySet<LabelValue | undefined>>();
 
   constructor(resources: readonly Resource[]) {
     super(resources);
@@ -109,14 +121,41 @@ export class NetworkModel extends NetworkStack {
     return externalPods.selectedBy(selector);
   }
 
-  /** Whether objects other than NetworkPolicies may allow or deny connections in a namespace. */
-  hasOtherPolicies({ unreadPolicies }: Namespace): boolean {
-    return unreadPolicies.length > 0 || this.unreadPolicies.length > 0 || this.hasUnreadResources;
+  /** Whether objects other than the NetworkPolicies of the model may allow or deny connections of some pods. */
+  hasOtherPolicies(pods: Pick<Endpoint, "namespace" | "isExternal" | "isSelectedBy">, direction: Direction): boolean {
+    const { name, labels } = pods.namespace;
+    if (this.hidingPolicies.some((place) => reaches(place, name, { isReferenced: pods.isExternal }))) return true;
+    return inNamespace(this.unreadPolicies, name).some(({ reach }) =>
+      reach.some(
+        (each) =>
+          each.directions.includes(direction) &&
+          decide(each.namespaces, labels) !== "no" &&
+          pods.isSelectedBy(each.pods) !== "no",
+      ),
+    );
   }
 
-  /** Objects that may create unknown pods in a namespace. */
-  otherPodsOf({ unreadPods }: Namespace): readonly string[] {
-    return [...unreadPods, ...this.unreadPods];
+  /** The pods in a namespace that the stack does not show, and that a selector may select. */
+  otherPodsOf({ name }: Namespace, selector: Selector): readonly UnseenPods[] {
+    return inNamespace(this.unseenPods, name).filter((pods) => this.maySelect(selector, pods));
+  }
+
+  /** Whether a selection is open for another reason than that a controller may add pods or labels. */
+  isPending(possible: readonly Workload[], unseen: readonly UnseenPods[]): boolean {
+    return (
+      unseen.some(({ isPending }) => isPending) ||
+      possible.some(({ subject }) => !this.controllers.has(subject) || subject.value?.hasUnknown)
+    );
+  }
+
+  /** A selector that names the application of a workload selects a controller's pods only if they may share the name. */
+  private maySelect({ requirements }: Selector, pods: UnseenPods): boolean {
+    return requirements.every(({ key, operator, values, isIncomplete }) => {
+      if (operator !== "In" || isIncomplete || !applicationLabels.includes(key)) return true;
+      const names = this.applications.get(key) ?? new Set(this.workloads.map(({ labels }) => labels.entries.get(key)));
+      this.applications.set(key, names);
+      return values.some((value) => !names.has(value) || pods.mayShare(key, value));
+    });
   }
 
   private index(namespace: Namespace): void {
@@ -132,6 +171,8 @@ export class NetworkModel extends NetworkStack {
     const classify = (workload: Workload, placed: Verdict) => {
       const is = allOf([placed, workload.isSelectedBy(selector)]);
       if (is === "no") return;
+      const controller = is === "maybe" ? this.controllers.get(workload.subject) : undefined;
+      if (controller !== undefined && !this.maySelect(selector, controller)) return;
       if (is === "maybe" || workload.hostNetwork === "maybe") found.possible.push(workload);
       else if (workload.hostNetwork === "yes") found.onNode.push(workload);
       else found.certain.push(workload);
@@ -171,10 +212,8 @@ export class NetworkModel extends NetworkStack {
   }
 }
 
-function push<K>(map: Map<K, Workload[]>, key: K, workload: Workload): void {
-  const bucket = map.get(key);
-  if (bucket === undefined) map.set(key, [workload]);
-  else bucket.push(workload);
+function inNamespace<T>(byNamespace: ReadonlyMap<string | undefined, readonly T[]>, name: string): readonly T[] {
+  return byNamespace.size === 0 ? [] : [...(byNamespace.get(name) ?? []), ...(byNamespace.get(undefined) ?? [])];
 }
 
 function labelIndex(namespace: Namespace, key: string, value: LabelValue): string {

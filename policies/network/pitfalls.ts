@@ -100,7 +100,7 @@ function* splitPeer(model: NetworkModel, policy: NetworkPolicy, { peers = [] }: 
 function* ownNamespaceOnly(model: NetworkModel, policy: NetworkPolicy, peer: PodPeer): Iterable<Pitfall> {
   const isLost = peer.namespaces === undefined ? selectsNoPodHere(model, policy, peer) : "no";
   if (isLost === "no") return;
-  const { certain, possible } = namespacesWithPods(model, peer);
+  const { certain, possible } = namespacesWithPods(model, policy, peer);
   const there = certain ?? possible;
   if (there === undefined) return;
   const found = {
@@ -143,7 +143,8 @@ function* missingNamespaceLabel(model: NetworkModel, policy: NetworkPolicy, peer
         `which namespace ${name} does not have.`,
       fix: `select it by kubernetes.io/metadata.name: ${withoutSecrets(named.name)}, which every namespace has, or add the label to it`,
     };
-    const isCertain = model.unnamedNamespaces.length === 0 && possible.every(({ object }) => object === undefined);
+    const mayBeUnnamed = model.unnamedNamespaces.some(({ value }) => value.get("metadata", "labels", key).isSet);
+    const isCertain = !mayBeUnnamed && possible.every(({ object }) => object === undefined);
     const isIntendedFor = (pods: Endpoint) => pods.namespace === named && pods.isSelectedBy(podsOf(peer)) !== "no";
     yield { ...(isCertain && { found }), misreadPeers: [peer], isIntendedFor };
     return;
@@ -159,19 +160,28 @@ function selectsNoPodHere(model: NetworkModel, policy: NetworkPolicy, peer: PodP
   const { certain, possible, onNode } = model.select(here, podsOf(peer));
   if (selectsAll(podsOf(peer)) || certain.length + onNode.length > 0) return "no";
   if (here.object === undefined) return model.unnamedNamespaces.length > 0 ? "maybe" : "no";
-  return peer.pods?.isIncomplete || possible.length > 0 || model.otherPodsOf(here).length > 0 ? "maybe" : "yes";
+  return peer.pods?.isIncomplete || possible.length > 0 || model.otherPodsOf(here, podsOf(peer)).length > 0
+    ? "maybe"
+    : "yes";
 }
 
 /** A namespace with pods that match the pod selector of a peer without namespaceSelector. */
 export function namespacesWithPods(
   model: NetworkModel,
+  policy: NetworkPolicy,
   peer: PodPeer,
 ): { readonly certain?: Namespace; readonly possible?: Namespace } {
   const places: { certain?: Namespace; possible?: Namespace } = {};
   for (const namespace of model.namespaces.values()) {
     const { certain, possible } = model.select(namespace, podsOf(peer));
     if (certain.length > 0) places.certain ??= namespace;
-    if (possible.length > 0 || model.otherPodsOf(namespace).length > 0) places.possible ??= namespace;
+    // That an operator runs pods in some other namespace is no sign that the peer was meant for them.
+    const others = model.otherPodsOf(namespace, podsOf(peer));
+    if (
+      model.isPending(possible, others) ||
+      (namespace.name === policy.namespace && possible.length + others.length > 0)
+    )
+      places.possible ??= namespace;
   }
   return places;
 }

@@ -5,6 +5,7 @@ import { Reporter, type PolicyFacts } from "../crossguard/report.ts";
 import { levelSchema, schemaOf, weakest, type ViolationLevel } from "../crossguard/settings.ts";
 import { byCluster, clusterSubjectOf } from "../crossguard/stack-policy.ts";
 import { groupBy } from "../kubernetes/group-by.ts";
+import { isClusterScoped } from "../kubernetes/objects.ts";
 import { NetworkModel } from "./model.ts";
 import { narrowingOf } from "./narrowing.ts";
 import type { NetworkSettings, RuleContext } from "./rule.ts";
@@ -62,13 +63,16 @@ export function network(shared: SharedExemptions): PackPolicy {
 function validate(model: NetworkModel, reporter: Reporter<NetworkSettings>, stack: Subject): void {
   const { settings } = reporter;
   const outside = new Map<string, Undecided>();
-  const open = new Map<string, Undecided>();
+  const open = new Map<string, Undecided & { readonly involved: readonly (string | undefined)[] }>();
   const elsewhere: RuleContext["elsewhere"] = (value, namespace, atMost) =>
     outside.set(value, { value, namespace, atMost });
   noteUnreadPolicies(model, elsewhere);
   for (const { id, why, fix: usual, level, find } of networkRules) {
-    const undecided: RuleContext["undecided"] = (value, namespace) =>
-      open.set(value, { value, namespace, atMost: settings.controls?.[id] ?? level });
+    const undecided: RuleContext["undecided"] = (value, namespace, others = []) => {
+      // The advisory rules follow routes and addresses into any namespace.
+      const involved = level === undefined ? [namespace, ...others.map(({ name }) => name)] : [undefined];
+      open.set(value, { value, namespace, involved, atMost: settings.controls?.[id] ?? level });
+    };
     for (const { subject, fix = usual, ...finding } of find(model, { settings, elsewhere, undecided })) {
       reporter.report(subject, {
         ...finding,
@@ -83,9 +87,23 @@ function validate(model: NetworkModel, reporter: Reporter<NetworkSettings>, stac
   for (const object of model.objects) reporter.reportUnknown(object);
   for (const object of model.validated) reporter.reportMalformed(object);
   // Unknown values may be why a verdict is open, and what depends on those must stay out of baselines.
-  const hasUnknown = model.hasUnreadResources || model.objects.some(({ notes }) => notes.unknown.size > 0);
-  if (hasUnknown) reportUndecided(open.values(), "unknown", reporter, stack);
-  reportUndecided([...outside.values(), ...(hasUnknown ? [] : open.values())], "elsewhere", reporter, stack);
+  const unknown = namespacesWithUnknowns(model);
+  const hasUnknown = (name: string | undefined) =>
+    name === undefined ? unknown.size > 0 : unknown.has(name) || unknown.has(undefined);
+  const byControl = groupBy(open.values(), ({ involved }) => (involved.some(hasUnknown) ? "unknown" : "elsewhere"));
+  reportUndecided(byControl.get("unknown") ?? [], "unknown", reporter, stack);
+  reportUndecided([...outside.values(), ...(byControl.get("elsewhere") ?? [])], "elsewhere", reporter, stack);
+}
+
+/** The namespaces whose verdicts an unknown value can affect. Undefined stands for all of them. */
+function namespacesWithUnknowns(model: NetworkModel): ReadonlySet<string | undefined> {
+  const objects = model.objects.filter(({ notes }) => notes.unknown.size > 0);
+  return new Set([
+    ...[...model.hidingPolicies, ...model.hidingPods].flatMap(
+      ({ unread }): readonly (string | undefined)[] => unread?.namespaces ?? [undefined],
+    ),
+    ...objects.map(({ kind, namespace }) => (isClusterScoped(kind) ? undefined : namespace)),
+  ]);
 }
 
 interface Undecided {
@@ -133,7 +151,6 @@ function reportUndecided(
 
 /** Unread objects that may allow or deny connections; where they may apply, no rule is reported as missing. */
 export function noteUnreadPolicies(model: NetworkModel, elsewhere: RuleContext["elsewhere"]): void {
-  for (const what of model.unreadPolicies) elsewhere(what, undefined);
-  for (const { name, unreadPolicies } of model.namespaces.values())
-    for (const what of unreadPolicies) elsewhere(what, name);
+  for (const [namespace, policies] of model.unreadPolicies)
+    for (const { question } of policies) elsewhere(question, namespace);
 }

@@ -1,6 +1,7 @@
 import type { Subject } from "../crossguard/exemption.ts";
 import type { Finding } from "../crossguard/finding.ts";
 import type { Settings, ViolationLevel } from "../crossguard/settings.ts";
+import type { Namespace } from "./endpoints.ts";
 import type { NetworkModel } from "./model.ts";
 import { directions, type Direction, type NetworkPolicy, type Rule } from "./objects.ts";
 
@@ -34,8 +35,8 @@ export interface RuleContext {
   readonly settings: NetworkSettings;
   /** Collects what depends on objects outside the stack, with the namespace whose level applies, and a highest level. */
   readonly elsewhere: (what: string, namespace: string | undefined, atMost?: ViolationLevel) => void;
-  /** Collects the checks whose verdict is "maybe", so that none of them passes in silence. */
-  readonly undecided: (what: string, namespace: string | undefined) => void;
+  /** Collects the checks whose verdict is "maybe", so that none passes in silence, with the other namespaces involved. */
+  readonly undecided: (what: string, namespace: string | undefined, others?: readonly Namespace[]) => void;
 }
 
 export interface NetworkFinding extends Pick<Finding, "message" | "details" | "values" | "namespace" | "fix"> {

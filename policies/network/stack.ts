@@ -1,4 +1,8 @@
-import { mayCreatePods } from "../kubernetes/custom-kinds.ts";
+import type { Subject } from "../crossguard/exemption.ts";
+import { isConfiguration, mayCreatePods } from "../kubernetes/custom-kinds.ts";
+import { templatesIn } from "../kubernetes/custom-pods.ts";
+import { push } from "../kubernetes/group-by.ts";
+import { hidingPlacesOf } from "../kubernetes/hiding-places.ts";
 import {
   isRelease,
   noteUnknownNamespace,
@@ -14,6 +18,7 @@ import {
 import { affectedNamespace, isOtherEngine } from "../kubernetes/other-engines.ts";
 import { customPodTemplateOf, createsPods, podTemplateOf } from "../kubernetes/pods.ts";
 import { printable } from "../kubernetes/printable.ts";
+import { renderedTypes } from "../kubernetes/unrendered.ts";
 import { validate } from "../kubernetes/validation/index.ts";
 import { validateTemplate } from "../kubernetes/validation/pod-template.ts";
 import { namespaceOf, readWorkload, type Namespace, type Workload } from "./endpoints.ts";
@@ -23,6 +28,8 @@ import { isPods, readNetworkPolicy, type NetworkPolicy } from "./objects.ts";
 import { applyPatches } from "./patches.ts";
 import type { Service } from "./service.ts";
 import { readService } from "./services.ts";
+import { everywhere, reachOf, type UnreadPolicy } from "./unread-policies.ts";
+import { podsOfController, type UnseenPods } from "./unseen-pods.ts";
 import { isWebhook, readWebhooks, type Webhook } from "./webhooks.ts";
 
 const kinds = ["Namespace", "NetworkPolicy", "PodDisruptionBudget", "Service", unreadableList.kind];
@@ -37,6 +44,10 @@ const isRead: KindFilter = (group, kind) => {
   );
 };
 
+const hasPods: KindFilter = (group, kind) => createsPods({ group, kind }) || mayCreatePods(group, kind);
+const hasPolicies: KindFilter = (group, kind) =>
+  kind === "NetworkPolicy" || isOtherEngine(group, kind) || isRelease({ group, kind });
+
 /** The network objects and pods of a stack, with patches applied. */
 export class NetworkStack {
   readonly namespaces = new Map<string, Namespace>();
@@ -47,11 +58,14 @@ export class NetworkStack {
   readonly unknownNamespace: Namespace = { ...namespaceOf("?"), labels: Labels.of([], { isIncomplete: true }) };
   /** Namespace objects with unknown names: any name may be one of theirs. */
   readonly unnamedNamespaces: KubernetesObject[] = [];
-  /** Unread objects that may create pods, or allow or deny connections, in any namespace. */
-  readonly unreadPods: string[] = [];
-  readonly unreadPolicies: string[] = [];
-  /** Some resources show none of their objects in this run. */
-  readonly hasUnreadResources: boolean;
+  /** These two are by the name of the namespace, which is undefined for what may be in any. */
+  readonly unseenPods = new Map<string | undefined, UnseenPods[]>();
+  readonly unreadPolicies = new Map<string | undefined, UnreadPolicy[]>();
+  /** What each custom resource tells about the pods of its controller. */
+  readonly controllers = new Map<Subject, UnseenPods>();
+  /** The resources that may hide network policies in this run, and those that may hide pods. */
+  readonly hidingPolicies: readonly Resource[];
+  readonly hidingPods: readonly Resource[];
   /** All objects that were read, with their unknown values. */
   readonly objects: KubernetesObject[] = [];
   /** Validated objects, with what the API server would reject. */
@@ -61,9 +75,17 @@ export class NetworkStack {
 
   constructor(resources: readonly Resource[]) {
     this.resources = resources;
-    const unread = resources.filter(({ isUnread }) => isUnread);
-    this.hasUnreadResources = unread.length > 0;
-    this.unreadPods.push(...unread.map(titleOfResource));
+    this.hidingPolicies = hidingPlacesOf(resources, hasPolicies);
+    this.hidingPods = hidingPlacesOf(resources, hasPods);
+    for (const place of this.hidingPods) {
+      const pods: UnseenPods = {
+        title: titleOfResource(place),
+        isPending: !renderedTypes.test(place.type),
+        hostNetwork: "no",
+        mayShare: () => !place.unread?.unrelated?.size,
+      };
+      for (const name of place.unread?.namespaces ?? [undefined]) push(this.unseenPods, name, pods);
+    }
     const objects = applyPatches(resources.flatMap((resource) => objectsOf(resource, isRead)));
     this.objects.push(...objects);
     for (const object of objects)
@@ -75,6 +97,7 @@ export class NetworkStack {
     for (const object of objects) this.readWorkload(object, splitsByOrdinal);
   }
 
+  /** The namespace of this name, which becomes part of the model if it is new. */
   namespace(name: string | undefined): Namespace {
     if (name === undefined) return this.unknownNamespace;
     let namespace = this.namespaces.get(name);
@@ -123,8 +146,9 @@ export class NetworkStack {
       this.services.set(`${object.namespace}/${object.knownName}`, service);
       this.validated.push(object);
     } else if (kind === unreadableList.kind && group === unreadableList.group) {
-      this.unreadPods.push(title(object));
-      this.unreadPolicies.push(`whether unreadable items of ${title(object)} are network policies`);
+      const question = `whether unreadable items of ${title(object)} are network policies`;
+      if (this.hidingPolicies.some(({ urn }) => urn === object.urn))
+        push(this.unreadPolicies, undefined, { question, reach: [everywhere] });
       this.validated.push(object);
     } else if (kind === "PodDisruptionBudget") {
       validate(object);
@@ -137,9 +161,9 @@ export class NetworkStack {
     const where = name === undefined ? "" : ` in namespace ${name}`;
     const isClusterWide = name === undefined && object.namespace !== undefined;
     const shown = isClusterWide ? printable(`${object.kind} ${object.name}`) : title(object);
-    const unread = `whether ${shown} allows or denies more connections${where}: the pack does not read this kind`;
-    if (name === undefined) this.unreadPolicies.push(unread);
-    else this.namespace(name).unreadPolicies.push(unread);
+    const question = `whether ${shown} allows or denies more connections${where}: the pack does not read this kind`;
+    this.namespace(name);
+    push(this.unreadPolicies, name, { question, reach: reachOf(object) });
   }
 
   private readWorkload(object: KubernetesObject, splitsByOrdinal: boolean): void {
@@ -166,13 +190,18 @@ export class NetworkStack {
   /** Reads the pod template of a custom resource; without one, the resource may create unknown pods. */
   private addCustom(object: KubernetesObject): void {
     const template = customPodTemplateOf(object);
+    if (template === undefined && isConfiguration(object.group, object.kind) && templatesIn(object).length === 0)
+      return;
+    const pods = podsOfController(object);
+    this.controllers.set(object, pods);
     if (template !== undefined) {
       this.addWorkload(object, template, false);
       return;
     }
-    const { unreadPods, unreadPolicies } = object.namespace === undefined ? this : this.namespace(object.namespace);
-    unreadPods.push(title(object));
-    if (isRelease(object)) unreadPolicies.push(`whether ${title(object)} deploys network policies`);
+    this.namespace(object.namespace);
+    push(this.unseenPods, object.namespace, pods);
+    const question = `whether ${title(object)} deploys network policies`;
+    if (isRelease(object)) push(this.unreadPolicies, object.namespace, { question, reach: [everywhere] });
   }
 }
 

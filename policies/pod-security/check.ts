@@ -86,12 +86,12 @@ export interface Place {
 
 /** The pod's own security context, then each container's. */
 export function securityContexts(pod: Pod): readonly Place[] {
-  const ofPod = { context: pod.securityContext, path: `${pod.path}.securityContext`, container: undefined };
+  const ofPod = { context: pod.securityContext, path: pod.securityContext.path, container: undefined };
   return [
     ofPod,
     ...pod.containers.map((container) => ({
       context: container.securityContext,
-      path: `${container.path}.securityContext`,
+      path: container.securityContext.path,
       container,
     })),
   ];

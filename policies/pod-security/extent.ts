@@ -41,7 +41,8 @@ function containersReached({ path, value }: FieldOccurrence, pod: Pod, { id }: C
   if (id === "sysctls" || (path.startsWith(pod.annotationsPath) && value.startsWith("container."))) return undefined;
   const volume = pod.volumes.find((each) => path.startsWith(`${each.path}.`));
   const field = inherited[id];
-  return pod.containers.flatMap(({ name: container, securityContext, mounts }): Part[] => {
+  const listed = pod.containers.filter(({ isImplied }) => !isImplied);
+  return listed.flatMap(({ name: container, securityContext, mounts }): Part[] => {
     if (volume === undefined) return field && securityContext[field] !== undefined ? [] : [{ container }];
     const own = mounts.filter((mount) => mount.volume === volume.name);
     return own.length === 0 ? [] : [{ container, readOnly: own.every(({ readOnly }) => readOnly) || undefined }];

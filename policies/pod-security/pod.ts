@@ -18,6 +18,7 @@ export interface Pod {
 
 /** The fields common to pods and containers. A profile or options object that is `{}` has an empty type. */
 export interface SecurityContext {
+  readonly path: string;
   readonly runAsNonRoot: boolean | undefined;
   readonly runAsUser: number | undefined;
   readonly seccompType: string | undefined;
@@ -49,6 +50,8 @@ export interface Container {
   readonly path: string;
   readonly name: string;
   readonly image: string | undefined;
+  /** It stands for the containers that an operator adds, to which the settings beside the pod's apply. */
+  readonly isImplied?: boolean;
   readonly securityContext: ContainerSecurityContext;
   readonly hostCgroupNamespace: boolean;
   readonly mounts: readonly { readonly volume: string | undefined; readonly readOnly: boolean }[];

@@ -1,8 +1,10 @@
 import { posix } from "node:path";
 import type { PodTemplate } from "../kubernetes/objects.ts";
+import { hasHostPorts, securityContextKeysOf, volumesOf } from "../kubernetes/pod-settings.ts";
 import { containerName, containersOf, type ContainerList } from "../kubernetes/pods.ts";
 import { derivedFrom } from "../kubernetes/secrets.ts";
-import { Notes, type Value } from "../kubernetes/value.ts";
+import { Notes, Value } from "../kubernetes/value.ts";
+import { forbiddenSources } from "./checks/restricted-volumes.ts";
 import type { Container, ContainerSecurityContext, Pod, PodSecurityContext, SecurityContext, Volume } from "./pod.ts";
 
 /**
@@ -15,7 +17,7 @@ export function readPod(template: PodTemplate): Pod {
   const hostNetwork = spec.get("hostNetwork").flag(false) ?? false;
   const os = spec.get("os", "name");
   const hostUsers = spec.get("hostUsers");
-  return {
+  const pod: Pod = {
     path: spec.path,
     annotations: readAnnotations(annotations),
     annotationsPath: annotations.path,
@@ -27,6 +29,40 @@ export function readPod(template: PodTemplate): Pod {
     securityContext: readPodSecurityContext(spec.get("securityContext")),
     volumes: spec.get("volumes").items().map(readVolume),
     containers: containersOf(spec).map(({ list, value }) => readContainer(value, list, hostNetwork)),
+  };
+  return template.id !== undefined && spec.isPartial ? withOperatorSettings(pod, template) : pod;
+}
+
+const containerOnlyFields = ["privileged", "allowPrivilegeEscalation", "capabilities", "procMount", "cgroupOptions"];
+
+/** Adds what an operator's resource sets under other names than a pod, or for containers that it does not list. */
+function withOperatorSettings(pod: Pod, { spec, isSettingsOnly }: PodTemplate): Pod {
+  const keys = securityContextKeysOf(spec);
+  const isOfContainers = containerOnlyFields.some((field) => spec.get("securityContext", field).isSet);
+  const podKey = keys.includes("podSecurityContext") || isOfContainers ? "podSecurityContext" : "securityContext";
+  const unset = Value.root(undefined, new Notes(), { partial: true });
+  const implied = (fields: Partial<Container>): Container => ({
+    ...readContainer(unset, "containers", false),
+    path: spec.path,
+    name: spec.get("name").textIfKnown() ?? spec.path,
+    isImplied: true,
+    ...fields,
+  });
+  // Outside a pod's spec, a volume of a type that Kubernetes does not have follows the operator's own schema.
+  const isListed = ({ path }: Volume) => !isSettingsOnly && path.startsWith(`${spec.path}.volumes[`);
+  const isOfPod = (volume: Volume) =>
+    isListed(volume) || volume.sources.some((each) => forbiddenSources.includes(each));
+  return {
+    ...pod,
+    securityContext: readPodSecurityContext(keys.includes(podKey) ? spec.get(podKey) : unset),
+    volumes: volumesOf(spec).map(readVolume).filter(isOfPod),
+    containers: [
+      ...pod.containers,
+      ...keys
+        .filter((key) => key !== podKey)
+        .map((key) => implied({ securityContext: readContainerSecurityContext(spec.get(key)) })),
+      ...(hasHostPorts(spec) ? [implied({ hostPorts: readHostPorts(spec, false) })] : []),
+    ],
   };
 }
 
@@ -93,6 +129,7 @@ function handlers(container: Value): readonly Value[] {
 function readSecurityContext(context: Value): SecurityContext {
   const seLinux = context.get("seLinuxOptions");
   return {
+    path: context.path,
     runAsNonRoot: context.get("runAsNonRoot").flag(true),
     runAsUser: context.get("runAsUser").integer(),
     seccompType: readProfileType(context.get("seccompProfile"), "RuntimeDefault"),

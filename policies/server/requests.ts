@@ -4,6 +4,7 @@
  */
 import { Reader } from "protobufjs/minimal";
 import type { Resource } from "../kubernetes/objects.ts";
+import { hasProperties } from "../kubernetes/properties.ts";
 
 /** Properties to leave out (`true`), and properties that have some to leave out. */
 type Omitted = ReadonlyMap<string, true | Omitted>;
@@ -64,7 +65,9 @@ function readResource(reader: Reader, end: number, omitted?: Omitted): Resource 
     else if (field === 6) resource.provider = readResource(reader, endOfField(reader));
     else if (field === 7) resource.parent = { urn: reader.string() };
     // Dependencies matter only in place of outputs, which come before them.
-    else if (field === 9 && Object.keys(resource.props as object).length === 0)
+    else if (field === 8 && !hasProperties(resource.props))
+      resource.dependencies = [...(resource.dependencies ?? []), { urn: reader.string() }];
+    else if (field === 9 && !hasProperties(resource.props))
       resource.propertyDependencies = { ...resource.propertyDependencies, ...readDependencies(reader) };
     else skip(reader, tag);
   }

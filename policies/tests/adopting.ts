@@ -4,7 +4,7 @@ import { recordsVariable, type FindingRecord, type UsageRecord } from "../crossg
 import type { Violation } from "../crossguard/send.ts";
 import type { Resource } from "../kubernetes/objects.ts";
 import { packPolicies, type KubernetesPoliciesArgs } from "../policies.ts";
-import { resource } from "./support.ts";
+import { resource, withOutputs } from "./support.ts";
 
 export function records(stack: readonly Resource[], config: KubernetesPoliciesArgs) {
   const found: ((FindingRecord | UsageRecord) & { readonly level: string | undefined })[] = [];
@@ -22,7 +22,9 @@ export function records(stack: readonly Resource[], config: KubernetesPoliciesAr
   const resources = [resource("pulumi:pulumi:Stack", {}), ...stack];
   for (const each of resources)
     for (const { policy, report, getConfig } of enabled) policy.validateResource?.({ ...each, getConfig }, report);
-  for (const { policy, report, getConfig } of enabled) policy.validateStack?.({ resources, getConfig }, report);
+  const outputs = resources.map(withOutputs);
+  for (const { policy, report, getConfig } of enabled)
+    policy.validateStack?.({ resources: outputs, getConfig }, report);
   env.restore();
   return found;
 }

@@ -36,6 +36,20 @@ test.each([
   ],
   ["exemption-until", ["mandatory hostNamespaces"], "The exemption expired: it ended on 2026-01-31 (migration)."],
   ["namespace-exemption", ["advisory pod-security-namespace", "advisory default-deny", "advisory isolation"], "legacy"],
+  [
+    "webhook-beside-operator",
+    ["advisory unchecked-pods", "mandatory exposed-service", "mandatory webhook"],
+    "makes the API server call Service shop/web",
+  ],
+  [
+    "pod-settings-without-containers",
+    [
+      ...["mandatory hostNamespaces", "mandatory runAsUser", "advisory unchecked-pods"],
+      ...["mandatory hostNamespaces", "mandatory restrictedVolumes", "advisory unchecked-pods"],
+      ...["mandatory host-network", "mandatory host-network"],
+    ],
+    "spec.volumes[0].hostPath",
+  ],
   ["flux-helmrelease", ["advisory unchecked-pods"], "HelmRelease shop/web was not checked"],
   [
     "release-advice",

@@ -1,8 +1,9 @@
+import { adopted, blocking } from "./adopting.ts";
 import { containerWith, inShop, just, usePack } from "./checking.ts";
 import { unknownObject } from "./engine.ts";
-import { restrictedSpec } from "./support.ts";
+import { containing, restrictedSpec, type Json } from "./support.ts";
 
-const { verdicts, remediate } = usePack();
+const { analyze, verdicts, remediate } = usePack();
 
 const template = { spec: { ...restrictedSpec, containers: [containerWith({ privileged: true })] } };
 
@@ -50,4 +51,49 @@ test.each([
   ["argoproj.io/v1alpha1:AppProject", {}],
 ])("%s creates no pods", async (type, spec) => {
   expect(await verdicts([inShop(type, { spec })], { all: "mandatory" })).toEqual([]);
+});
+
+describe("pod settings without containers", () => {
+  const root = { runAsUser: 0 };
+  const logs = { name: "logs", hostPath: { path: "/var/log" } };
+  const agent = (spec: Json) => [inShop("example.com/v1:Agent", { spec })];
+
+  test.each<[string, Json]>([
+    ["spec.hostPID", { hostPID: true }],
+    ["spec.template.spec.hostIPC", { template: { spec: { hostIPC: true } } }],
+    ["spec.kafka.template.pod.securityContext.runAsUser", { kafka: { template: { pod: { securityContext: root } } } }],
+    ["spec.podSecurityContext.runAsUser", { podSecurityContext: root }],
+    ["spec.securityContext.runAsUser", { podSecurityContext: {}, securityContext: root }],
+    ["spec.securityContext.privileged", { securityContext: { privileged: true } }],
+    [
+      "spec.containerSecurityContext.capabilities.add",
+      { containerSecurityContext: { capabilities: { add: ["BPF"] } } },
+    ],
+    ["spec.sidecars[0].securityContext.runAsUser", { initContainers: [], sidecars: [{ securityContext: root }] }],
+    ["spec.extraVolumes[0].hostPath", { extraVolumes: [logs] }],
+    ["spec.storage.hostPath", { storage: logs }],
+    ["spec.ports[0].hostPort", { ports: [{ port: 4317, hostPort: 4317 }] }],
+    ["spec.template.spec.containers[0].securityContext.privileged", { hostNetwork: false, template }],
+    ["spec.automountServiceAccountToken", { automountServiceAccountToken: true }],
+  ])("%s blocks", async (path, spec) => {
+    const found = await analyze(agent(spec), { ...just("pod-security"), "service-account-token": "mandatory" });
+    expect(found).toMatchObject([{ level: "mandatory", message: containing(`${path}: `) }]);
+  });
+
+  test.each<[string, Json]>([
+    ["monitoring.coreos.com/v1:Prometheus", { replicas: 2, hostNetwork: false, securityContext: { fsGroup: 2000 } }],
+    ["kubevirt.io/v1:VirtualMachine", { template: { spec: { volumes: [{ name: "root", containerDisk: {} }] } } }],
+    ["constraints.gatekeeper.sh/v1beta1:K8sPSPHostNetworkingPorts", { parameters: { hostNetwork: true } }],
+    ["helm.toolkit.fluxcd.io/v2:HelmRelease", { values: { hostNetwork: true } }],
+    ["example.com/v1:Agent", { exporter: { enabled: false, hostNetwork: true } }],
+  ])("%s asks for no forbidden pod", (type, spec) => {
+    expect(blocking([inShop(type, { spec })], { all: "mandatory" })).toEqual([]);
+  });
+
+  test("a baseline accepts them, but no more", () => {
+    const spec = { hostNetwork: true, volumes: [logs] };
+    const config = adopted(agent(spec));
+    expect(blocking(agent(spec), config)).toEqual([]);
+    expect(blocking(agent({ ...spec, securityContext: { privileged: true } }), config)).toEqual(["privileged"]);
+  });
 });

@@ -9,6 +9,7 @@ import { Empty } from "google-protobuf/google/protobuf/empty_pb";
 import { Struct, type JavaScriptValue } from "google-protobuf/google/protobuf/struct_pb";
 import type { Resource } from "../kubernetes/objects.ts";
 import type { KubernetesPoliciesArgs } from "../policies.ts";
+import { withOutputs } from "./support.ts";
 
 /** A violation, as the pack reports it to the engine. */
 export interface Diagnostic {
@@ -91,6 +92,7 @@ export class RunningPack {
     const request = new proto.AnalyzeStackRequest();
     for (const resource of resources) {
       const described = describe(resource, new proto.AnalyzerResource()).setParent(resource.parent?.urn ?? "");
+      described.setDependenciesList(resource.dependencies?.map(({ urn }) => urn) ?? []);
       for (const [key, sources] of Object.entries(resource.propertyDependencies ?? {})) {
         const urns = new proto.AnalyzerPropertyDependencies().setUrnsList(sources.map(({ urn }) => urn));
         described.getPropertydependenciesMap().set(key, urns);
@@ -104,7 +106,7 @@ export class RunningPack {
   async analyzeAll(resources: readonly Resource[]): Promise<readonly Diagnostic[]> {
     const each: Diagnostic[] = [];
     for (const resource of resources) each.push(...(await this.analyze(resource)));
-    return [...each, ...(await this.analyzeStack(resources))];
+    return [...each, ...(await this.analyzeStack(resources.map(withOutputs)))];
   }
 
   /** The properties after all remediations; undefined if nothing was changed. */

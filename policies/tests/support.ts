@@ -12,6 +12,13 @@ export function resource(type: string, props: unknown, name = "it"): Resource {
   return { type, props, name, urn: `urn:pulumi:test::test::${type}::${name}` };
 }
 
+/** A resource whose outputs, which the policies about the whole stack get, may differ from its inputs. */
+export type Registered = Resource & { readonly outputs?: object };
+
+export function withOutputs({ outputs, ...rest }: Registered): Resource {
+  return { ...rest, props: outputs ?? rest.props };
+}
+
 export function only(of: Resource): KubernetesObject {
   const [object, ...rest] = objectsOf(of);
   if (object === undefined || rest.length > 0) throw new Error(`${of.type} has ${rest.length + 1} objects`);

@@ -9,14 +9,15 @@ import { containing, resource, restrictedContainer, type Json } from "./support.
 
 const { analyze, verdicts } = usePack();
 const unknownSpec = inShop("core/v1:Pod", { spec: unknownObject });
-const emptyChart = resource("kubernetes:helm.sh/v4:Chart", {});
+const unknownChart = resource("kubernetes:helm.sh/v3:Chart", { namespace: "shop", values: unknownObject });
+const service = { ...inShop("core/v1:Service", {}), outputs: {} };
 
 describe.each([
   ["an unknown spec", unknownSpec],
   ["unknown init containers", podWith({ automountServiceAccountToken: false, initContainers: unknownObject })],
   ["a list of unknown items", resource("kubernetes:core/v1:PodList", { items: unknownObject })],
-  ["a chart without objects", emptyChart],
-  ["a resource without outputs", resource("kubernetes:core/v1:Service", {})],
+  ["a chart with unknown values", unknownChart],
+  ["a resource without outputs", service],
 ])("%s", (_, unseen) => {
   test.each(["pod-security", "image-tag", "plain-secrets", "service-account-token"] as const)(
     "is reported by %s alone",
@@ -29,7 +30,7 @@ describe.each([
 
 test("what no policy can see is reported once for each level", async () => {
   const config: KubernetesPoliciesArgs = { all: "mandatory", network: "disabled" };
-  expect(await verdicts([unknownSpec, emptyChart], config)).toEqual(["advisory unknown", "advisory unknown"]);
+  expect(await verdicts([unknownSpec, unknownChart], config)).toEqual(["advisory unknown", "advisory unknown"]);
   expect(await verdicts([unknownSpec], { ...config, probes: { unknown: "mandatory" } })).toEqual([
     "advisory unknown",
     "mandatory unknown",
@@ -37,14 +38,14 @@ test("what no policy can see is reported once for each level", async () => {
 });
 
 test("a chart with objects is not reported", async () => {
-  const child = { ...inShop("core/v1:ConfigMap", {}), parent: emptyChart };
-  expect(await verdicts([emptyChart, child], { all: "mandatory" })).toEqual([]);
+  const child = { ...inShop("core/v1:ConfigMap", {}), parent: unknownChart };
+  expect(await verdicts([unknownChart, child], { all: "mandatory" })).toEqual([]);
 });
 
-test("a chart without objects may have the missing default-deny", async () => {
+test("a chart with unknown values may have the missing default-deny", async () => {
   const open = [namespace("shop"), workload("shop", "web")];
   expect(await verdicts(open, just("network"))).toContain("mandatory default-deny");
-  expect(await verdicts([...open, emptyChart], just("network"))).toEqual(["advisory unknown", "advisory unknown"]);
+  expect(await verdicts([...open, unknownChart], just("network"))).toEqual(["advisory unknown", "advisory unknown"]);
 });
 
 describe("an object that the pack cannot see", () => {
@@ -61,10 +62,9 @@ describe("an object that the pack cannot see", () => {
     });
   const budget = (spec: Json) => inShop("policy/v1:PodDisruptionBudget", { spec: { selector: app("web"), ...spec } });
   const variable = (name: string) => web({}, { env: [{ name, value: "web-tls" }] });
-  const group = resource("kubernetes:yaml/v2:ConfigGroup", {});
+  const group = resource("kubernetes:yaml:ConfigGroup", { yaml: unknownText });
   const mixedList = resource("kubernetes:core/v1:List", { items: unknownObject });
   const podList = resource("kubernetes:core/v1:PodList", { items: unknownObject });
-  const service = resource("kubernetes:core/v1:Service", {});
   const blocks = async (stack: readonly Resource[], config: KubernetesPoliciesArgs) =>
     (await analyze(stack, config)).some(({ level }) => level === "mandatory");
 
@@ -74,7 +74,7 @@ describe("an object that the pack cannot see", () => {
     ["pod-disruption-budget", web()],
     ["plain-secrets", variable("TLS_SECRET")],
   ] as const)("may be what %s misses, if the resource can hold its kind", async (name, object) => {
-    for (const hiding of [group, emptyChart, mixedList])
+    for (const hiding of [group, unknownChart, mixedList])
       expect(await verdicts([object, hiding], just(name))).toEqual(["advisory unknown", "advisory unknown"]);
     expect(await blocks([object, podList, service], just(name))).toBe(true);
   });
@@ -134,7 +134,7 @@ describe("beside a baseline", () => {
 
   test("nothing that depends on an unknown value enters it", () => {
     const stack = [namespace("shop"), workload("shop", "web"), policy("shop", "in", { podSelector: unknownObject })];
-    const entries = adopted([...stack, denyAll("other"), emptyChart], just("network")).exemptions.baseline;
+    const entries = adopted([...stack, denyAll("other"), unknownChart], just("network")).exemptions.baseline;
     expect(entries).toEqual([]);
   });
 

@@ -1,7 +1,8 @@
 import { counted } from "../crossguard/finding.ts";
 import type { Reporter } from "../crossguard/report.ts";
 import { groupBy } from "../kubernetes/group-by.ts";
-import { title, type KubernetesObject } from "../kubernetes/objects.ts";
+import { hiddenIn } from "../kubernetes/hiding-places.ts";
+import { title, type KubernetesObject, type Resource } from "../kubernetes/objects.ts";
 import { createsPods, podTemplateOf } from "../kubernetes/pods.ts";
 import type { Value } from "../kubernetes/value.ts";
 import { Labels } from "../network/labels.ts";
@@ -22,12 +23,12 @@ const blockedDrain = {
 export function checkDrains(
   objects: readonly KubernetesObject[],
   replicas: Replicas,
-  hidden: readonly string[],
+  hidden: readonly Resource[],
   reporter: Reporter,
 ): void {
   const complete = applyPatches(objects).filter(({ partial, namespace }) => !partial && namespace !== undefined);
-  for (const ofNamespace of groupBy(complete, ({ namespace }) => namespace).values())
-    checkNamespace(ofNamespace, replicas, hidden, reporter);
+  for (const [name, ofNamespace] of groupBy(complete, ({ namespace }) => namespace))
+    checkNamespace(ofNamespace, replicas, hiddenIn(hidden, name), reporter);
 }
 
 function checkNamespace(
@@ -42,7 +43,9 @@ function checkNamespace(
   if (budgets.length === 0) return;
   const workloads = objects.filter(createsPods).flatMap((object) => {
     const labels = podTemplateOf(object)?.metadata.get("labels");
-    return labels ? [{ object, labels: Labels.read(labels), selectedBy: [] as string[] }] : [];
+    return labels && !object.template?.isSettingsOnly
+      ? [{ object, labels: Labels.read(labels), selectedBy: [] as string[] }]
+      : [];
   });
   for (const budget of budgets) {
     const selector = readSelector(budget.value.get("spec", "selector"));

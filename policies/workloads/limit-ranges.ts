@@ -1,6 +1,6 @@
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import type { Value } from "../kubernetes/value.ts";
-import { readAmounts, type Amounts } from "./quantities.ts";
+import { quantities, readAmounts, type Amounts, type Quantity } from "./quantities.ts";
 
 /** What a LimitRange sets for containers. Its `requests` and `limits` are the defaults. */
 export interface Bounds extends Readonly<Record<"requests" | "limits" | "min" | "max" | "ratios", Amounts>> {
@@ -11,7 +11,7 @@ export interface Bounds extends Readonly<Record<"requests" | "limits" | "min" | 
 export interface Defaults {
   readonly certain: readonly Bounds[];
   /** LimitRanges that are not fully known and may set more. */
-  readonly uncertain: readonly string[];
+  readonly uncertain: readonly Pick<LimitRange, "title" | "maySet">[];
 }
 
 interface LimitRange {
@@ -21,6 +21,8 @@ interface LimitRange {
   readonly isPatch: boolean;
   readonly bounds: readonly Bounds[];
   readonly isKnown: boolean;
+  /** The defaults that it sets, or may set once it is known. */
+  readonly maySet: readonly Quantity[];
 }
 
 /** The LimitRanges of a stack. */
@@ -38,8 +40,7 @@ export class LimitRanges {
       const possible = this.ranges.filter((range) => {
         return namespace === undefined || range.namespace === undefined || range.namespace === namespace;
       });
-      found =
-        namespace === undefined ? { certain: [], uncertain: possible.map(({ title }) => title) } : combine(possible);
+      found = namespace === undefined ? { certain: [], uncertain: possible } : combine(possible);
       this.read.set(namespace, found);
     }
     return found;
@@ -55,7 +56,7 @@ function combine(ranges: readonly LimitRange[]): Defaults {
   const isCertain = (range: LimitRange) => range.isKnown && range.namespace !== undefined && !isPatched(range);
   return {
     certain: ranges.filter(isCertain).flatMap(({ bounds }) => bounds),
-    uncertain: ranges.filter((range) => !isCertain(range)).map(({ title }) => title),
+    uncertain: ranges.filter((range) => !isCertain(range)),
   };
 }
 
@@ -75,8 +76,17 @@ function readLimitRange(object: KubernetesObject): readonly LimitRange[] {
       isPatch: object.partial,
       bounds,
       isKnown: !limits.hasUnknown,
+      maySet: quantities.filter(
+        (quantity) => limits.isUnknown || limits.items().some((item) => maySet(item, quantity)),
+      ),
     },
   ];
+}
+
+function maySet(item: Value, quantity: Quantity): boolean {
+  const [list, resource = ""] = quantity.split(".");
+  const sources = ["max", "default", ...(list === "requests" ? ["min", "defaultRequest"] : [])];
+  return item.get("type").text("Container") === "Container" && sources.some((key) => item.get(key, resource).isSet);
 }
 
 /** The API server derives a missing default limit from `max`, and a missing default request from the limit or `min`. */

@@ -4,9 +4,9 @@ import { Reporter, type PolicyFacts } from "../crossguard/report.ts";
 import { resourcePolicy } from "../crossguard/resource-policy.ts";
 import { matches, schemaOf, type Settings } from "../crossguard/settings.ts";
 import { byCluster } from "../crossguard/stack-policy.ts";
-import { hidingPlacesOf } from "../crossguard/unread.ts";
+import { hiddenIn, hidingPlacesOf, ofKind } from "../kubernetes/hiding-places.ts";
 import { checkedObjectsOf } from "../kubernetes/custom-pods.ts";
-import { title, type KubernetesObject } from "../kubernetes/objects.ts";
+import { title, type KubernetesObject, type Resource } from "../kubernetes/objects.ts";
 import { createsPods } from "../kubernetes/pods.ts";
 import type { Value } from "../kubernetes/value.ts";
 import { visiblePod, type ContainerOf, type VisiblePod } from "./containers.ts";
@@ -62,7 +62,7 @@ export function plainSecrets(shared: SharedExemptions): PackPolicy {
       const reporter = new Reporter<PlainSecretsSettings>(facts, args.getConfig(), shared, sink);
       for (const resources of byCluster(args.resources, reporter)) {
         const secrets = new SecretObjects(resources);
-        const hidden = hidingPlacesOf(resources, ["Secret"]);
+        const hidden = hidingPlacesOf(resources, ofKind("Secret"));
         for (const object of resources.filter(({ urn }) => waiting.has(urn)).flatMap(checkedObjectsOf))
           reportUnlessNames(object, secrets, hidden, reporter);
       }
@@ -73,13 +73,15 @@ export function plainSecrets(shared: SharedExemptions): PackPolicy {
 function reportUnlessNames(
   object: KubernetesObject,
   secrets: SecretObjects,
-  hidden: readonly string[],
+  places: readonly Resource[],
   reporter: Reporter<PlainSecretsSettings>,
 ): void {
   for (const entry of namedValuesOf(object, visiblePod(object, reporter))) {
     const what = secretIn(entry, reporter.settings);
     if (what === undefined || !mayNameSecretObject(entry, reporter.settings)) continue;
-    if (secrets.has(entry.value.content() ?? "", object.namespace)) continue;
+    const [name = "", namespace = object.namespace] = (entry.value.content() ?? "").split("/").reverse();
+    if (secrets.has(name, namespace)) continue;
+    const hidden = hiddenIn(places, namespace, { isReferenced: true });
     if (hidden.length === 0) report(object, entry, what, reporter);
     else {
       const message = `${title(object)} has ${what} in plain text (${entry.value.path}), unless it names a Secret of:`;

@@ -3,10 +3,12 @@ import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import type { Reporter } from "../crossguard/report.ts";
 import { schemaOf } from "../crossguard/settings.ts";
 import { stackPolicy } from "../crossguard/stack-policy.ts";
-import { hidingPlacesOf } from "../crossguard/unread.ts";
+import { hiddenIn, hidingPlacesOf, ofKind } from "../kubernetes/hiding-places.ts";
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import { podTemplateOf } from "../kubernetes/pods.ts";
-import { readSelector, selects, type Selector } from "../network/selector.ts";
+import { Labels } from "../network/labels.ts";
+import { applyPatches } from "../network/patches.ts";
+import { anything, decide, readSelector, type Selector } from "../network/selector.ts";
 import { checkDrains } from "./blocked-drain.ts";
 import { isReplicated, Replicas, scalingKinds, type Minimum } from "./replicas.ts";
 
@@ -20,16 +22,16 @@ export function podDisruptionBudget(shared: SharedExemptions): PackPolicy {
       configSchema: schemaOf({}, { controls: ["autoscaled", "blocked-drain"] }),
       validate: (objects, reporter, resources) => {
         const replicas = new Replicas(resources);
-        const budgets = objects.filter(({ kind }) => kind === "PodDisruptionBudget").map(readBudget);
-        const hidden = hidingPlacesOf(resources, ["PodDisruptionBudget"]);
+        const budgets = applyPatches(objects.filter(({ kind }) => kind === "PodDisruptionBudget")).map(readBudget);
+        const hidden = hidingPlacesOf(resources, ofKind("PodDisruptionBudget"));
         for (const object of objects) {
           if (!isReplicated(object)) continue;
           const candidates = budgets.filter(({ namespace }) => {
             return namespace === undefined || object.namespace === undefined || namespace === object.namespace;
           });
-          validate(object, replicas.minimumOf(object), candidates, hidden, reporter);
+          validate(object, replicas.minimumOf(object), candidates, hiddenIn(hidden, object.namespace), reporter);
         }
-        checkDrains(objects, replicas, hidingPlacesOf(resources, scalingKinds), reporter);
+        checkDrains(objects, replicas, hidingPlacesOf(resources, ofKind(...scalingKinds)), reporter);
       },
     },
     shared,
@@ -48,18 +50,15 @@ function validate(
   const labels = podTemplateOf(object)?.metadata.get("labels");
   const declaresOne = count < 2 && !replicas.isUnknown;
   if (labels === undefined || (declaresOne && minimum.count !== undefined && minimum.count < 2)) return;
-  const known = labels.strings();
-  const isLabelUnknown = labels.hasUnknown;
-  const fitting = candidates.filter(({ selector }) => selector !== undefined && selects(selector, known));
-  const certain = fitting.filter(({ isCertain, selector }) => {
-    return isCertain && !(isLabelUnknown && selector?.requirements.some(requiresAbsence));
-  });
-  if (object.namespace !== undefined && certain.length > 0) return;
+  const known = Labels.read(labels);
+  const selects = ({ selector }: Budget) => (selector === undefined ? "no" : decide(selector, known));
+  const fitting = candidates.filter((budget) => selects(budget) !== "no");
+  if (object.namespace !== undefined && fitting.some((budget) => budget.isCertain && selects(budget) === "yes")) return;
   const unknowns = [
     ...(replicas.isUnknown ? [replicas.path] : []),
     ...(declaresOne && minimum.count === undefined ? [`the minimum of ${minimum.autoscaler}`] : []),
-    ...(isLabelUnknown && candidates.length > 0 ? [labels.path] : []),
-    ...candidates.filter(({ isCertain }) => !isCertain).map((budget) => budget.title),
+    ...(labels.hasUnknown && fitting.length > 0 ? [labels.path] : []),
+    ...fitting.filter(({ isCertain }) => !isCertain).map((budget) => budget.title),
     ...(object.namespace === undefined && fitting.length > 0 ? ["metadata.namespace"] : []),
     ...hidden,
   ];
@@ -77,11 +76,6 @@ function validate(
   });
 }
 
-/** Whether an unknown label may break the requirement. */
-function requiresAbsence({ operator }: Selector["requirements"][number]): boolean {
-  return operator === "NotIn" || operator === "DoesNotExist";
-}
-
 interface Budget {
   readonly title: string;
   readonly namespace: string | undefined;
@@ -94,7 +88,7 @@ interface Budget {
 function readBudget(object: KubernetesObject): Budget {
   const { namespace, value, partial } = object;
   const selector = value.get("spec", "selector");
-  const read = selector.isSet ? readSelector(selector) : undefined;
+  const read = selector.isSet ? readSelector(selector) : partial ? anything : undefined;
   const isCertain = !partial && namespace !== undefined && !selector.hasUnknown;
   return { title: title(object), namespace, selector: read, isCertain };
 }

@@ -3,7 +3,7 @@ import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import type { Reporter } from "../crossguard/report.ts";
 import { schemaOf, type Settings } from "../crossguard/settings.ts";
 import { stackPolicy } from "../crossguard/stack-policy.ts";
-import { hidingPlacesOf } from "../crossguard/unread.ts";
+import { hiddenIn, hidingPlacesOf, ofKind } from "../kubernetes/hiding-places.ts";
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import type { Value } from "../kubernetes/value.ts";
 import { reportContainers, type Problem } from "./container-policy.ts";
@@ -36,11 +36,12 @@ export function requestsAndLimits(shared: SharedExemptions): PackPolicy {
       }),
       validate: (objects, reporter, resources) => {
         const ranges = new LimitRanges(objects);
-        const hidden = hidingPlacesOf(resources, ["LimitRange"]);
+        const hidden = hidingPlacesOf(resources, ofKind("LimitRange"));
         for (const object of objects) {
           if (object.kind === "LimitRange") reporter.reportMalformed(object);
           const pod = visiblePod(object, reporter);
-          if (pod !== undefined) validate(object, pod, ranges.defaultsIn(object.namespace), hidden, reporter);
+          if (pod !== undefined)
+            validate(object, pod, ranges.defaultsIn(object.namespace), hiddenIn(hidden, object.namespace), reporter);
         }
       },
     },
@@ -73,10 +74,13 @@ function validate(
     );
     return { zero, omitted };
   };
-  const undecided = [...uncertain, ...hidden];
+  const mayBeSet = (quantity: Quantity) =>
+    hidden.length > 0 || uncertain.some(({ maySet }) => maySet.includes(quantity));
+  const titles = uncertain.map((range) => range.title);
+  const undecided = [...titles, ...hidden];
   const problem = (container: ContainerOf): Problem | undefined => {
     const { zero, omitted } = lacking(container);
-    const values = undecided.length > 0 ? zero : [...zero, ...omitted];
+    const values = [...zero, ...omitted.filter((quantity) => !mayBeSet(quantity))];
     if (values.length === 0) return undefined;
     const remark = zero.length > 0 ? "; 0 means none" : "";
     return { values, text: (some) => `has no ${some.join(", ")} (${container.value.path}.resources${remark})` };
@@ -86,13 +90,13 @@ function validate(
     fix: "set them in resources of the container or pod, or as defaults in a LimitRange of the namespace",
     reporter,
   });
-  if (undecided.length > 0 && pod.containers.some((container) => lacking(container).omitted.length > 0)) {
+  if (undecided.length > 0 && pod.containers.some((container) => lacking(container).omitted.some(mayBeSet))) {
     const message =
       "may have containers without requests or limits. These LimitRanges may set them, but are not fully known:";
     reporter.reportUndetermined(object, `${title(object)} ${message}`, undecided);
   } else if (uncertain.length > 0) {
     const message = "may exceed the bounds of these LimitRanges, which are not fully known:";
-    reporter.reportUndetermined(object, `${title(object)} ${message}`, uncertain);
+    reporter.reportUndetermined(object, `${title(object)} ${message}`, titles);
   }
 }
 

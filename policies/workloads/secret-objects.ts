@@ -17,9 +17,8 @@ export class SecretObjects {
     }
   }
 
-  /** Whether `NAME` in this namespace, or `NAMESPACE/NAME`, may be one of them. */
-  has(reference: string, ownNamespace: string | undefined): boolean {
-    const [name = "", namespace = ownNamespace] = reference.split("/").reverse();
+  /** Whether one of them may have this name and namespace. */
+  has(name: string, namespace: string | undefined): boolean {
     const found = this.namespaces.get(name);
     return found !== undefined && (namespace === undefined || found.has(namespace) || found.has(undefined));
   }

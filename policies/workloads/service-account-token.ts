@@ -3,7 +3,7 @@ import type { SharedExemptions } from "../crossguard/shared-exemptions.ts";
 import type { Reporter } from "../crossguard/report.ts";
 import { schemaOf } from "../crossguard/settings.ts";
 import { stackPolicy } from "../crossguard/stack-policy.ts";
-import { hidingPlacesOf } from "../crossguard/unread.ts";
+import { hidingPlacesOf, ofKind } from "../kubernetes/hiding-places.ts";
 import { title, type KubernetesObject } from "../kubernetes/objects.ts";
 import { visiblePod, type VisiblePod } from "./containers.ts";
 import { accountOf, ServiceAccounts } from "./service-accounts.ts";
@@ -17,7 +17,7 @@ export function serviceAccountToken(shared: SharedExemptions): PackPolicy {
       severity: "medium",
       configSchema: schemaOf(),
       validate: (objects, reporter, resources) => {
-        const accounts = new ServiceAccounts(objects, hidingPlacesOf(resources, ["ServiceAccount"]));
+        const accounts = new ServiceAccounts(objects, hidingPlacesOf(resources, ofKind("ServiceAccount")));
         for (const object of objects) {
           if (object.kind === "ServiceAccount") reporter.reportMalformed(object);
           const pod = visiblePod(object, reporter);

@@ -1,4 +1,5 @@
-import { title, type KubernetesObject } from "../kubernetes/objects.ts";
+import { hiddenIn } from "../kubernetes/hiding-places.ts";
+import { title, type KubernetesObject, type Resource } from "../kubernetes/objects.ts";
 import type { Value } from "../kubernetes/value.ts";
 
 /** Whether the token of a ServiceAccount is mounted into pods that do not set automountServiceAccountToken. */
@@ -19,10 +20,10 @@ interface Account {
 /** The ServiceAccounts of a stack, and the patches of others, such as `default`. */
 export class ServiceAccounts {
   private readonly accounts: readonly Account[];
-  private readonly hidden: readonly string[];
+  private readonly hidden: readonly Resource[];
 
   /** @param hidden the resources that may hide more accounts */
-  constructor(objects: readonly KubernetesObject[], hidden: readonly string[] = []) {
+  constructor(objects: readonly KubernetesObject[], hidden: readonly Resource[] = []) {
     this.hidden = hidden;
     this.accounts = objects.filter(({ kind }) => kind === "ServiceAccount").flatMap(readAccount);
   }
@@ -38,8 +39,10 @@ export class ServiceAccounts {
     const isCreatedHere = certain.some(({ isPatch }) => !isPatch);
     const uncertain = possible.filter((each) => !certain.includes(each) && (each.isPatch || !isCreatedHere));
     const answers = new Set([...effective, ...uncertain].map(({ mounts }) => mounts));
+    // Kubernetes creates the account `default`, so it is not among the objects of a chart.
+    const places = name === "default" ? this.hidden.filter(({ type }) => !type.endsWith(":Chart")) : this.hidden;
     // A hidden account matters only if the stack shows none of this name.
-    const hidden = effective.length === 0 ? this.hidden : [];
+    const hidden = effective.length === 0 ? hiddenIn(places, namespace, { isReferenced: name !== "default" }) : [];
     if (effective.length === 0) answers.add(name === undefined || hidden.length > 0 ? "unknown" : true);
     const [only] = answers;
     return {

@@ -1,6 +1,6 @@
 import { title } from "../../kubernetes/objects.ts";
 import { allowed } from "../allowed.ts";
-import { nameLabel, type Endpoint } from "../endpoints.ts";
+import { nameLabel, type Endpoint, type Namespace } from "../endpoints.ts";
 import { selectsWholeNamespaces, podsOf, type NetworkModel } from "../model.ts";
 import { isPods, type Direction, type NetworkPolicy, type Peer, type PodPeer, type Rule } from "../objects.ts";
 import { pitfallOf } from "../pitfalls.ts";
@@ -13,6 +13,7 @@ import {
   type NetworkRule,
   type RuleContext,
 } from "../rule.ts";
+import { everything } from "../selector.ts";
 import { mayBeServicePort, servicePortMistakes } from "../services.ts";
 import { showRule } from "../show.ts";
 import { allOf, anyOf, byVerdict, type Verdict } from "../verdict.ts";
@@ -22,9 +23,11 @@ export const counterpart: NetworkRule = {
   why: "A connection needs egress at the client and ingress at the server; if only one end allows it, it hangs.",
   fix: "add the missing rule at the other end, for the same pods and pod port, or remove this rule",
   *find(model, { elsewhere, undecided }) {
-    const budget = new ComparisonBudget();
+    // The second budget keeps one huge policy from ending the check of the others.
+    const budgets = [new ComparisonBudget(), new ComparisonBudget()];
     for (const policy of model.policies) {
-      if (policy.namespace === undefined) continue;
+      const budget = budgets.find(({ isSpent }) => !isSpent);
+      if (budget === undefined || policy.namespace === undefined) continue;
       for (const applied of appliedRules(policy)) {
         yield* oneSided({ model, budget, elsewhere, undecided }, applied);
         if (!budget.isSpent) continue;
@@ -32,7 +35,7 @@ export const counterpart: NetworkRule = {
           `whether both ends allow the remaining connections: this takes more than ${maxComparisons} comparisons`,
           undefined,
         );
-        return;
+        break;
       }
     }
   },
@@ -71,6 +74,14 @@ function* oneSided(search: Search, { policy, direction, rule }: AppliedRule): It
   const { model, budget, elsewhere, undecided } = search;
   const nearEnds = nearEndsOf(model, policy);
   if (nearEnds.length === 0) return;
+  const isOfOperator = ({ isExternal, namespace }: Endpoint) =>
+    isExternal &&
+    (model.otherPodsOf(namespace, everything).length > 0 ||
+      namespace.workloads.some(({ subject }) => model.controllers.has(subject)));
+  // A rule for several peers lists the ports of all, and the pods of an operator do not show which ones are theirs.
+  const mayUseOtherPort = ({ near, far }: Refused) =>
+    isOfOperator(direction === "egress" ? far : near) &&
+    (rule.ports ?? []).some((port) => farEndAllows(search, near, far, direction, port) !== "no");
   for (const peer of (rule.peers ?? []).filter(isPods)) {
     if (pitfallOf(model, policy, peer)) continue;
     const farEnds = farEndsOf(model, peer, policy);
@@ -79,10 +90,16 @@ function* oneSided(search: Search, { policy, direction, rule }: AppliedRule): It
       if (budget.isSpent) return;
       if (port?.isIncomplete) continue;
       const doubtful = refusedBy(search, nearEnds, farEnds, direction, port);
-      const refused = doubtful.filter(({ isCertain }) => isCertain);
-      if (refused.length < doubtful.length) {
+      const refused = doubtful.filter((each) => each.isCertain && !mayUseOtherPort(each));
+      // The labels of an operator's pods are unknown, so nearly each of their connections would be listed.
+      const isOpen = ({ near, far, isCertain }: Refused) => !isCertain && !isOfOperator(near) && !isOfOperator(far);
+      if (doubtful.some(isOpen)) {
         const allows = showRule({ policy, direction, rule: { ...rule, peers: [peer], ports: port && [port] } });
-        undecided(`whether the other end allows what ${title(policy.object)} allows: ${allows}`, policy.namespace);
+        undecided(
+          `whether the other end allows what ${title(policy.object)} allows: ${allows}`,
+          policy.namespace,
+          farEnds.namespaces,
+        );
       }
       const known = refused.filter(({ far }) => far.namespace.object !== undefined);
       if (known.length > 0) yield describe(policy, direction, peer, known);
@@ -99,15 +116,19 @@ function* oneSided(search: Search, { policy, direction, rule }: AppliedRule): It
 function nearEndsOf(model: NetworkModel, policy: NetworkPolicy): readonly Endpoint[] {
   const namespace = model.namespace(policy.namespace);
   const { certain, possible, onNode } = model.select(namespace, policy.podSelector);
-  const isIncomplete = policy.podSelector.isIncomplete || model.otherPodsOf(namespace).length > 0;
-  if (certain.length + possible.length + onNode.length > 0 || isIncomplete) return certain;
+  const isIncomplete =
+    policy.podSelector.isIncomplete || model.isPending(possible, model.otherPodsOf(namespace, policy.podSelector));
+  if (certain.length + onNode.length > 0 || isIncomplete) return certain;
   return [model.externalPods(namespace, policy.podSelector)];
 }
 
 interface FarEnds {
   readonly certain: readonly Endpoint[];
-  /** There may be more of them. */
+  /** Stands for the pods that operators may add to them. */
+  readonly unseen: readonly Endpoint[];
+  /** The update may show more of them. */
   readonly isIncomplete: boolean;
+  readonly namespaces: readonly Namespace[];
   /** The peer selects whole namespaces: one pod that allows the connection is enough. */
   readonly onePodSuffices: boolean;
 }
@@ -115,16 +136,29 @@ interface FarEnds {
 function farEndsOf(model: NetworkModel, peer: PodPeer, policy: NetworkPolicy): FarEnds {
   const namespaces = model.namespacesOf(peer, policy);
   const { certain, possible, onNode } = model.selectByPeer(peer, policy);
-  const hasOthers = namespaces.certain.some((namespace) => model.otherPodsOf(namespace).length > 0);
+  const othersIn = (namespace: Namespace) => model.otherPodsOf(namespace, podsOf(peer));
+  const anyPodsIn = (namespace: Namespace) => model.externalPods(namespace, podsOf(peer));
+  const unseen = namespaces.certain
+    .filter((namespace) => othersIn(namespace).length > 0 || possible.some((pods) => pods.namespace === namespace))
+    .map(anyPodsIn);
   const onePodSuffices = selectsWholeNamespaces(peer);
-  const isIncomplete = possible.length > 0 || hasOthers;
+  const isIncomplete =
+    possible.some(({ namespace }) => !namespaces.certain.includes(namespace)) ||
+    model.isPending(possible, namespaces.certain.flatMap(othersIn));
+  const ends = {
+    certain,
+    unseen: [],
+    isIncomplete,
+    onePodSuffices,
+    namespaces: [...namespaces.certain, ...namespaces.possible],
+  };
   // The pods that such a peer is meant for may be in any namespace outside the stack.
-  if (selectsAnyNamespace(peer) && (onePodSuffices || certain.length === 0))
-    return { certain: [], isIncomplete: true, onePodSuffices };
+  if (selectsAnyNamespace(peer) && (onePodSuffices || certain.length === 0)) return { ...ends, certain: [] };
   if (certain.length + onNode.length > 0 || isIncomplete || peer.pods?.isIncomplete || peer.namespaces?.isIncomplete)
-    return { certain, isIncomplete, onePodSuffices };
-  const externalPods = namespaces.certain.map((namespace) => model.externalPods(namespace, podsOf(peer)));
-  return { certain: externalPods, isIncomplete, onePodSuffices };
+    return { ...ends, unseen };
+  // The pods of an operator need only be in one of these namespaces.
+  if (unseen.length > 0) return { ...ends, certain: unseen, onePodSuffices: true };
+  return { ...ends, certain: namespaces.certain.map(anyPodsIn) };
 }
 
 /** Whether a peer selects all namespaces, or all but some. */
@@ -143,19 +177,19 @@ function selectsAnyNamespace({ namespaces }: PodPeer): boolean {
 function refusedBy(
   search: Search,
   nearEnds: readonly Endpoint[],
-  { certain, isIncomplete, onePodSuffices }: FarEnds,
+  { certain, unseen, isIncomplete, onePodSuffices }: FarEnds,
   direction: Direction,
   port: PortRule | undefined,
 ): readonly Refused[] {
   const refused: Refused[] = [];
   for (const near of nearEnds) {
     search.budget.spend(certain.length);
-    const others = certain.length > 1 || isIncomplete ? certain.filter((far) => far !== near) : certain;
+    const mayHaveMore = isIncomplete || unseen.some((far) => farEndAllows(search, near, far, direction, port) !== "no");
+    const others = certain.length > 1 || mayHaveMore ? certain.filter((far) => far !== near) : certain;
     const servers = others.filter((far) => listens(direction === "egress" ? far : near, port));
     const { yes, no, maybe } = byVerdict(servers, (far) => farEndAllows(search, near, far, direction, port));
     if (onePodSuffices && yes.length > 0) continue;
-    const mayHaveOther = onePodSuffices && (isIncomplete || maybe.length > 0);
-    const isCertain = !mayHaveOther && !search.model.hasOtherPolicies(near.namespace);
+    const isCertain = !(onePodSuffices && (mayHaveMore || maybe.length > 0));
     refused.push(...no.map((far) => ({ near, far, port, isCertain })));
     refused.push(...maybe.map((far) => ({ near, far, port, isCertain: false })));
   }

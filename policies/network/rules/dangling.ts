@@ -1,7 +1,7 @@
 import { title } from "../../kubernetes/objects.ts";
 import { dnsServerOf } from "../dns-server.ts";
 import type { Workload } from "../endpoints.ts";
-import { selectsWholeNamespaces, type NetworkModel } from "../model.ts";
+import { podsOf, selectsWholeNamespaces, type NetworkModel } from "../model.ts";
 import { isPods, type NetworkPolicy, type PodPeer } from "../objects.ts";
 import { pitfallOf, namespacesWithPods } from "../pitfalls.ts";
 import { appliedRules, type NetworkFinding, type NetworkRule, type RuleContext } from "../rule.ts";
@@ -34,7 +34,7 @@ function* danglingPolicy(
   if (selectsAll(selector) || selector.isIncomplete || certain.length + possible.length > 0) return;
   const shown = `spec.podSelector is ${showSelector(selector)}`;
   const what = `whether ${title(policy.object)} selects any pod: ${showSelector(selector)} matches none in this stack`;
-  const others = model.otherPodsOf(namespace);
+  const others = model.otherPodsOf(namespace, selector).map((pods) => pods.title);
   if (others.length > 0) elsewhere(`${what}; ${others.join(", ")} may create some`, policy.namespace);
   else if (onNode.length > 0) {
     const selects = `${title(policy.object)} (${shown}) selects`;
@@ -54,7 +54,7 @@ function* danglingPeer(
 ): Iterable<NetworkFinding> {
   if (model.matchesPeer(peer, policy, dnsServerOf(settings, model.namespaces)) !== "no") return;
   if (pitfallOf(model, policy, peer) || peer.pods?.isIncomplete || peer.namespaces?.isIncomplete) return;
-  if (peer.namespaces === undefined && namespacesWithPods(model, peer).possible !== undefined) return;
+  if (peer.namespaces === undefined && namespacesWithPods(model, policy, peer).possible !== undefined) return;
   const namespaces = model.namespacesOf(peer, policy);
   const { certain, possible, onNode } = model.selectByPeer(peer, policy);
   if (certain.length + possible.length > 0) return;
@@ -62,7 +62,9 @@ function* danglingPeer(
   if (selectsWholeNamespaces(peer) && isOfThisStack && onNode.length === 0) return;
   const selects = `${title(policy.object)} (${peer.path}) selects`;
   const what = `whether ${selects} any pod: ${showPeer(peer)} matches none in this stack`;
-  const others = [...namespaces.certain, ...namespaces.possible].flatMap((namespace) => model.otherPodsOf(namespace));
+  const others = [...namespaces.certain, ...namespaces.possible]
+    .flatMap((namespace) => model.otherPodsOf(namespace, podsOf(peer)))
+    .map((pods) => pods.title);
   if (others.length > 0) elsewhere(`${what}; ${[...new Set(others)].join(", ")} may create some`, policy.namespace);
   else if (onNode.length > 0) {
     const fix = "allow the node addresses with an ipBlock instead";

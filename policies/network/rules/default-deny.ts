@@ -4,6 +4,7 @@ import type { Namespace } from "../endpoints.ts";
 import type { NetworkModel } from "../model.ts";
 import { directions, type Direction, type NetworkPolicy } from "../objects.ts";
 import type { NetworkRule } from "../rule.ts";
+import type { Selector } from "../selector.ts";
 import { allOf, anyOf, byVerdict, verdict, type Verdict } from "../verdict.ts";
 
 export const defaultDeny: NetworkRule = {
@@ -57,8 +58,13 @@ function isDenied(model: NetworkModel, namespace: Namespace, direction: Directio
   return anyOf([
     ...namespace.policies.map((policy) => deniesByDefault(policy, direction, dns)),
     ...model.withUnknownNamespace.map((policy) => allOf(["maybe", deniesByDefault(policy, direction, dns)])),
-    model.hasOtherPolicies(namespace) ? "maybe" : "no",
+    model.hasOtherPolicies({ namespace, isExternal: false, isSelectedBy: mayBeForAllPods }, direction) ? "maybe" : "no",
   ]);
+}
+
+/** The default-deny of another engine often leaves out some pods, but it does not name those that it is for. */
+function mayBeForAllPods({ requirements }: Selector): Verdict {
+  return requirements.some(({ operator }) => operator === "In") ? "no" : "maybe";
 }
 
 function deniesByDefault(

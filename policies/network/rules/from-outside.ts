@@ -1,9 +1,9 @@
 import { title } from "../../kubernetes/objects.ts";
 import { allowed, includesAddresses } from "../allowed.ts";
 import { targetOf } from "../backends.ts";
-import type { Workload } from "../endpoints.ts";
+import type { Endpoint, Workload } from "../endpoints.ts";
 import type { NetworkModel } from "../model.ts";
-import { opens, showPort, type ContainerPort } from "../ports.ts";
+import { opens, overlap, showPort, type ContainerPort } from "../ports.ts";
 import type { NetworkFinding, NetworkRule, RuleContext } from "../rule.ts";
 import type { Service, ServicePort } from "../service.ts";
 import { allOf, anyOf, type Verdict } from "../verdict.ts";
@@ -85,11 +85,18 @@ function closedTo(
   const namespace = model.namespace(object.namespace);
   if (selector === undefined) return undefined;
   const { certain, possible, onNode } = model.select(namespace, selector);
-  const isWhole = possible.length === 0 && model.otherPodsOf(namespace).length === 0;
+  const unseen = model.otherPodsOf(namespace, selector);
+  const others = [...possible, ...unseen];
+  const mayOthersBeOpen =
+    others.length > 0 &&
+    (certain.length === 0 ||
+      others.some((pods) => pods.hostNetwork !== "no") ||
+      unseen.some(({ isPending }) => isPending) ||
+      mayAdmitToAnyPod(model, model.externalPods(namespace, selector), port));
   const targets = certain.map((workload) => ({ workload, target: targetOf(workload, port) }));
   const isOpen = anyOf([
     ...targets.map(({ workload, target }) => (target ? isOpenToOutside(model, workload, target) : "maybe")),
-    onNode.length > 0 ? "yes" : isWhole ? "no" : "maybe",
+    onNode.length > 0 ? "yes" : mayOthersBeOpen ? "maybe" : "no",
   ]);
   if (isOpen === "maybe")
     undecided(
@@ -101,6 +108,16 @@ function closedTo(
     return target && `${workload.title} on ${showPort({ ...target, endPort: undefined })}`;
   });
   return [...new Set(shown)].join(", ");
+}
+
+/** Whether some rule could admit outside clients to pods of which only the Service's selector is known. */
+function mayAdmitToAnyPod(model: NetworkModel, pods: Endpoint, { path, target, protocol }: ServicePort): boolean {
+  const port = { path, protocol, port: target, endPort: undefined, isIncomplete: false };
+  return (
+    allowed(model, pods, "ingress", (rule) =>
+      allOf([overlap([port], rule.ports, pods.ports), includesAddresses(rule)]),
+    ) !== "no"
+  );
 }
 
 function isOpenToOutside(model: NetworkModel, workload: Workload, port: ContainerPort): Verdict {

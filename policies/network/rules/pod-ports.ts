@@ -1,7 +1,7 @@
 import { title } from "../../kubernetes/objects.ts";
-import type { Workload } from "../endpoints.ts";
-import type { NetworkModel, Selection } from "../model.ts";
-import { isPods } from "../objects.ts";
+import type { Namespace, Workload } from "../endpoints.ts";
+import { podsOf, type NetworkModel } from "../model.ts";
+import { isPods, type Peer } from "../objects.ts";
 import { listensOn, opens, showPort, type PodPorts, type PortRule } from "../ports.ts";
 import { appliedRules, type AppliedRule, type NetworkFinding, type NetworkRule, type RuleContext } from "../rule.ts";
 import { servicePortMistakes, explainServicePort } from "../services.ts";
@@ -12,24 +12,32 @@ export const podPorts: NetworkRule = {
   id: "pod-ports",
   why: "NetworkPolicies match pod ports, not Service ports: a rule for a port that no container has allows nothing.",
   fix: "use the port that the container listens on",
-  *find(model, { elsewhere }) {
+  *find(model, context) {
     for (const policy of model.policies)
-      for (const applied of appliedRules(policy)) yield* checkPorts(model, applied, elsewhere);
+      for (const applied of appliedRules(policy)) yield* checkPorts(model, applied, context);
   },
 };
 
 function* checkPorts(
   model: NetworkModel,
   { policy, direction, rule }: AppliedRule,
-  elsewhere: RuleContext["elsewhere"],
+  { elsewhere, undecided }: RuleContext,
 ): Iterable<NetworkFinding> {
-  const servers = serversOf(model, { policy, direction, rule });
+  const { servers, withMore } = serversOf(model, { policy, direction, rule });
   if (servers.length === 0) return;
   for (const port of rule.ports ?? []) {
     if (port.isIncomplete || port.port === undefined) continue;
     const what = `${title(policy.object)} opens ${showPort(port)} (${port.path})`;
     const listens = anyOf(servers.map(({ ports }) => listensOn([port], ports)));
     if (listens === "no" || isServicePort(port, servers, rule.ports ?? [])) {
+      if (withMore.length > 0) {
+        undecided(
+          `whether any pod has ${showPort(port)}, which ${title(policy.object)} opens (${port.path})`,
+          policy.namespace,
+          withMore,
+        );
+        continue;
+      }
       const explanation = explainServicePort(port, servers);
       const message = `${what}, but none of these pods has that port: ${showServers(servers)}.${explanation}`;
       yield {
@@ -37,7 +45,7 @@ function* checkPorts(
         message,
         values: [showRule({ policy, direction, rule: { ...rule, ports: [port] } })],
       };
-    } else if (listens === "yes" && !servers.some((server) => declares(server, port))) {
+    } else if (listens === "yes" && withMore.length === 0 && !servers.some((server) => declares(server, port))) {
       const undeclared = servers.filter(({ ports }) => ports.withoutPorts.length > 0);
       const which = undeclared.map(({ title: name, ports }) => `${name} (${ports.withoutPorts.join(", ")})`);
       elsewhere(
@@ -64,24 +72,29 @@ function declares({ ports }: Workload, port: PortRule): boolean {
   return ports.declared.some((own) => opens([port], own) === "yes");
 }
 
-/** The workloads that a rule opens ports of; empty if some are unknown or outside the stack. */
-function serversOf(model: NetworkModel, { policy, direction, rule }: AppliedRule): readonly Workload[] {
-  if (policy.namespace === undefined) return [];
-  const own = model.namespace(policy.namespace);
-  if (direction === "ingress")
-    return model.otherPodsOf(own).length > 0 ? [] : whole(model.select(own, policy.podSelector));
-  const peers = rule.peers ?? [];
-  const each = peers.map((peer) => {
-    if (!isPods(peer)) return [];
-    const { certain, possible } = model.namespacesOf(peer, policy);
-    const hasOthers = [...certain, ...possible].some((namespace) => model.otherPodsOf(namespace).length > 0);
-    return hasOthers ? [] : whole(model.selectByPeer(peer, policy));
-  });
-  return each.some((workloads) => workloads.length === 0) ? [] : each.flat();
+interface Servers {
+  /** Empty if a peer selects no workload of the stack. */
+  readonly servers: readonly Workload[];
+  /** The namespaces in which the rule may be for more pods, which may have other ports. */
+  readonly withMore: readonly Namespace[];
 }
 
-function whole({ certain, possible }: Selection): readonly Workload[] {
-  return possible.length > 0 ? [] : certain;
+/** The workloads that a rule opens ports of. */
+function serversOf(model: NetworkModel, { policy, direction, rule }: AppliedRule): Servers {
+  const none = { servers: [], withMore: [] };
+  const own = { path: rule.path, pods: policy.podSelector, namespaces: undefined };
+  const peers: readonly Peer[] = direction === "ingress" ? [own] : (rule.peers ?? []);
+  if (policy.namespace === undefined || !peers.every(isPods)) return none;
+  const selections = peers.map((peer) => model.selectByPeer(peer, policy));
+  if (selections.some(({ certain }) => certain.length === 0)) return none;
+  const withUnseen = peers.flatMap((peer) => {
+    const { certain, possible } = model.namespacesOf(peer, policy);
+    return [...certain, ...possible].filter((namespace) => model.otherPodsOf(namespace, podsOf(peer)).length > 0);
+  });
+  return {
+    servers: selections.flatMap(({ certain }) => certain),
+    withMore: [...withUnseen, ...selections.flatMap(({ possible }) => possible.map(({ namespace }) => namespace))],
+  };
 }
 
 function showServers(servers: readonly Workload[]): string {

@@ -6,8 +6,8 @@ const everyContainerForbidsIt: Rule = (pod) => {
   return {
     reason: "allowPrivilegeEscalation != false",
     detail: `${named(containers)} must set securityContext.allowPrivilegeEscalation=false`,
-    fields: containers.map(({ path, securityContext }) => ({
-      path: `${path}.securityContext.allowPrivilegeEscalation`,
+    fields: containers.map(({ securityContext }) => ({
+      path: `${securityContext.path}.allowPrivilegeEscalation`,
       value: show(securityContext.allowPrivilegeEscalation),
     })),
     containers,

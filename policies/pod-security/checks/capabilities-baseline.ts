@@ -28,8 +28,8 @@ const onlyDefaultCapabilities: Rule = (pod) => {
   return {
     reason: "non-default capabilities",
     detail: `${named(containers)} must not include ${quoted(values)} in securityContext.capabilities.add`,
-    fields: containers.map(({ path, securityContext }) => ({
-      path: `${path}.securityContext.capabilities.add`,
+    fields: containers.map(({ securityContext }) => ({
+      path: `${securityContext.path}.capabilities.add`,
       value: forbidden(securityContext).map(show).join(", "),
       values: forbidden(securityContext),
     })),

@@ -20,13 +20,13 @@ const dropAllAddAlmostNone: Rule = (pod) => {
     detail: details.join("; "),
     fix: fixFor(keeping, pod),
     fields: [
-      ...keeping.map(({ path, securityContext: { droppedCapabilities } }) => ({
-        path: `${path}.securityContext.capabilities.drop`,
+      ...keeping.map(({ securityContext: { path, droppedCapabilities } }) => ({
+        path: `${path}.capabilities.drop`,
         value: droppedCapabilities.length === 0 ? notSet : droppedCapabilities.map(show).join(", "),
         values: [notSet],
       })),
       ...adding.map((container) => ({
-        path: `${container.path}.securityContext.capabilities.add`,
+        path: `${container.securityContext.path}.capabilities.add`,
         value: forbidden(container).map(show).join(", "),
         values: forbidden(container),
       })),

@@ -10,8 +10,8 @@ const onlyReadOnlyCgroups: Rule = (pod) => {
   return {
     reason: "cgroupOptions",
     detail: `${named(containers)} must not set securityContext.cgroupOptions.mountMode to ${quoted(modes)}`,
-    fields: containers.map(({ path, securityContext }) => ({
-      path: `${path}.securityContext.cgroupOptions.mountMode`,
+    fields: containers.map(({ securityContext }) => ({
+      path: `${securityContext.path}.cgroupOptions.mountMode`,
       value: show(securityContext.cgroupMountMode),
     })),
     containers,

@@ -6,7 +6,7 @@ const noneIsPrivileged: Rule = (pod) => {
   return {
     reason: "privileged",
     detail: `${named(containers)} must not set securityContext.privileged=true`,
-    fields: containers.map(({ path }) => ({ path: `${path}.securityContext.privileged`, value: "true" })),
+    fields: containers.map(({ securityContext }) => ({ path: `${securityContext.path}.privileged`, value: "true" })),
     containers,
   };
 };

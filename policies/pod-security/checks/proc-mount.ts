@@ -9,8 +9,8 @@ const onlyDefaultProcMount: Rule = (pod) => {
   return {
     reason: "procMount",
     detail: `${named(containers)} must not set securityContext.procMount to ${quoted(values)}`,
-    fields: containers.map(({ path, securityContext }) => ({
-      path: `${path}.securityContext.procMount`,
+    fields: containers.map(({ securityContext }) => ({
+      path: `${securityContext.path}.procMount`,
       value: show(securityContext.procMount),
     })),
     containers,

@@ -14,7 +14,7 @@ const allowedSources = new Set([
 ]);
 
 /** If a volume has several sources, Kubernetes reports the first in this order. */
-const forbiddenSources = [
+export const forbiddenSources = [
   "hostPath",
   "gcePersistentDisk",
   "awsElasticBlockStore",

@@ -18,7 +18,10 @@ const nothingRunsAsRoot: Rule = (pod) => {
   return {
     reason: "runAsNonRoot != true",
     detail: `pod or ${named(containers)} must set securityContext.runAsNonRoot=true`,
-    fields: containers.map(({ path }) => ({ path: `${path}.securityContext.runAsNonRoot`, value: "not set" })),
+    fields: containers.map(({ securityContext }) => ({
+      path: `${securityContext.path}.runAsNonRoot`,
+      value: "not set",
+    })),
     containers,
   };
 };

@@ -62,7 +62,10 @@ const everyContainerIsConfined: Rule = (pod) => {
   return {
     reason: "seccompProfile",
     detail: `pod or ${named(containers)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
-    fields: containers.map(({ path }) => ({ path: `${path}.securityContext.seccompProfile.type`, value: "not set" })),
+    fields: containers.map(({ securityContext }) => ({
+      path: `${securityContext.path}.seccompProfile.type`,
+      value: "not set",
+    })),
     containers,
   };
 };

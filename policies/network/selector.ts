@@ -1,6 +1,6 @@
 import { printable } from "../kubernetes/printable.ts";
 import type { Value } from "../kubernetes/value.ts";
-import { unknownLabel, Labels, generatedValue, type LabelValue } from "./labels.ts";
+import { unknownLabel, type Labels, generatedValue, type LabelValue } from "./labels.ts";
 import { allOf, not, verdict, type Verdict } from "./verdict.ts";
 
 export type Operator = "In" | "NotIn" | "Exists" | "DoesNotExist";
@@ -77,11 +77,6 @@ function readExpression(expression: Value): Requirement | undefined {
 
 export function selectsAll({ requirements, isIncomplete }: Selector): boolean {
   return requirements.length === 0 && !isIncomplete;
-}
-
-/** Whether a selector selects these labels, which must all be known. */
-export function selects(selector: Selector, labels: ReadonlyMap<string, string>): boolean {
-  return decide(selector, Labels.of(labels)) === "yes";
 }
 
 /** Matches as Kubernetes does: `NotIn` and `DoesNotExist` match a missing label. */

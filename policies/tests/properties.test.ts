@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { objectsOf } from "../kubernetes/objects.ts";
-import { compatible, implies, readSelector, selects, type Selector } from "../network/selector.ts";
+import { Labels } from "../network/labels.ts";
+import { compatible, decide, implies, readSelector, type Selector } from "../network/selector.ts";
 import { Notes, Value } from "../kubernetes/value.ts";
 import { NetworkModel } from "../network/model.ts";
 import { networkRules } from "../network/rules/index.ts";
@@ -203,4 +204,8 @@ function annotationKey() {
 
 function mapValues(object: Json, map: (value: unknown) => unknown): Json {
   return Object.fromEntries(Object.entries(object).map(([key, value]) => [key, map(value)]));
+}
+
+function selects(selector: Selector, labels: ReadonlyMap<string, string>): boolean {
+  return decide(selector, Labels.of(labels)) === "yes";
 }

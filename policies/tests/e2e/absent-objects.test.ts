@@ -11,7 +11,7 @@ const prelude = `
   import * as helm from "@pulumi/kubernetes/helm/v4/index.js";
   import * as networking from "@pulumi/kubernetes/networking/v1/index.js";
   import * as random from "@pulumi/random";
-  const options = { provider: new Provider("main", { renderYamlToDirectory: "rendered" }) };
+  const options = { provider: new Provider("main", { kubeconfig: "", renderYamlToDirectory: "rendered" }) };
   const enforce = "pod-security.kubernetes.io/enforce";
   function application(name, replicas, pod) {
     const levels = { [enforce]: "restricted", [enforce + "-version"]: "v1.34" };
@@ -44,7 +44,7 @@ test("a partial update is judged by what exists afterwards", async () => {
       const spec = { podSelector: {}, policyTypes: ["Ingress", "Egress"] };
       new networking.NetworkPolicy(name, { metadata: { name, namespace: name }, spec }, options);
     }`);
-  expect(await run(up)).toMatchObject({ code: 0 });
+  expect(await run(up)).toEqual({ code: 0, output: containing("5 created") });
   const updated = { code: 0, output: containing("1 updated") };
   expect(await run([...up, "--exclude", "**::cart"], { CPU: "2" })).toEqual(updated);
   expect(await run([...up, "--target", "**:Deployment::web"], { CPU: "3" })).toEqual(updated);

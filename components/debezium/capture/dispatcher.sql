@@ -17,6 +17,21 @@ begin
   return debezium.identify_rows_of(table_id, is_published);
 end $$;
 
+-- A table that was in use is tried again at the commit. That can take two tries, because PostgreSQL keeps the table open until
+-- the first round of deferred triggers is over.
+create or replace function debezium.prepare_at_commit() returns trigger
+  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
+begin
+  if pg_relation_is_publishable(new.table_id) and not debezium.prepare_table(new.table_id) then
+    insert into debezium.table_change (table_id, tries_left) values (new.table_id, new.tries_left - 1);
+  end if;
+  return null;
+end $$;
+select 'create constraint trigger prepare_at_commit after insert on debezium.table_change deferrable initially deferred'
+       ' for each row when (new.tries_left > 0) execute function debezium.prepare_at_commit()'
+ where not exists (select from pg_trigger where tgrelid = 'debezium.table_change'::regclass)
+\gexec
+
 -- `tables` may have other relations too. Only a table in `named` can make the statement fail, so that a drop is never refused.
 create or replace function debezium.apply_rules(tables oid[], named oid[] default '{}', created oid[] default '{}') returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
@@ -31,7 +46,10 @@ begin
     if table_id = any (named) then
       perform debezium.check_names_of(table_id);
     end if;
-    perform debezium.prepare_table(table_id), debezium.record_shape(table_id, table_id = any (created));
+    if not debezium.prepare_table(table_id) then
+      insert into debezium.table_change (table_id, tries_left) values (table_id, 2);
+    end if;
+    perform debezium.record_shape(table_id, table_id = any (created));
   end loop;
 end $$;
 

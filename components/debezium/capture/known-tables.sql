@@ -98,6 +98,9 @@ begin
     update debezium.known_table set columns = change.columns, key = change.key where name = known.name;
     if not change.has_rows then
       return;
+    elsif known.key <> change.key and exists (select from debezium.request where table_id = known.id and is_held and is_detached) then
+      -- Retention jobs drop the indexes of a partition that they have detached. Nobody has asked for a copy of that table.
+      perform debezium.note_outdated(known.name, 'its message keys changed', true);
     elsif known.key <> change.key then
       perform debezium.note_table_gap(known.name, new_keys, change.began);
     elsif not known.columns <@ change.columns then
@@ -137,15 +140,16 @@ begin
            -- Another event trigger may have altered a new table before the dispatcher saw its creation.
            max(id) filter (where is_created) over same_transaction >= id is true,
            name, root, columns, filled,
-           -- Debezium looks up the key after the commit, so a table that lacks its key for a part of a transaction has no new keys.
-           case when key = '{}' and last_value(key) over same_transaction <@ columns then last_value(key) over same_transaction else key end,
-           cause, changed_columns
+           -- Debezium looks up the key after the commit, so it does not matter if a table gets its key late in a transaction.
+           case when (key = '{}' or bool_or(is_created) over same_transaction) and last_value(key) over same_transaction <@ columns
+                then last_value(key) over same_transaction else key end,
+           cause, changed_columns, tries_left
       from entry where columns is not null
     window same_transaction as (partition by table_id, began order by id rows between unbounded preceding and unbounded following)
     union all
     select * from entry where cause is not null
     union all
-    select null, now(), c.table_id, null, false, s.name, s.root, s.columns, s.filled, s.key, null, null
+    select null, now(), c.table_id, null, false, s.name, s.root, s.columns, s.filled, s.key, null, null, null
       from compared c left join lateral (select * from debezium.table_shape where table_id = c.table_id limit 1) s on true
      order by id, root nulls last
   loop

@@ -1,6 +1,13 @@
 -- What is wrong with change data capture on the database's side, for `npm run status`: one line for each problem, with
 -- the command that fixes it.
 
+create or replace function debezium.problems_of_schemas() returns setof text
+  language sql stable set search_path = pg_catalog, pg_temp as $$
+  select distinct format('the captured schema "%s" does not exist. Create it with the application''s login (create schema %1$I), or remove'
+                         ' it from the setting debezium.capture', schema)
+    from debezium.declaration, unnest(captured) entry, split_part(entry, '.', 1) schema where to_regnamespace(quote_ident(schema)) is null
+$$;
+
 create or replace function debezium.problems() returns setof text
   language plpgsql set search_path = pg_catalog, pg_temp set jit = off as $$
 declare
@@ -47,7 +54,9 @@ begin
   end if;
 
   -- The publication.
-  select string_agg(schema, ', ' order by schema) into names from debezium.unpublished_schemas() schema;
+  return query select debezium.problems_of_schemas();
+  select string_agg(schema, ', ' order by schema) into names from debezium.unpublished_schemas() schema
+   where to_regnamespace(quote_ident(schema)) is not null;
   if not exists (select from pg_publication where pubname = declared.publication) then
     return next format('the publication %s does not exist: no change reaches Debezium. Repair it: %s',
       declared.publication, repair);

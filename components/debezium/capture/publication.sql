@@ -1,5 +1,14 @@
 -- Brings the publication and the existing tables to what the settings declare.
 
+do $$
+declare
+  missing constant text := (select string_agg(problem, '; ') from debezium.problems_of_schemas() problem);
+begin
+  if missing is not null then
+    raise exception using message = missing;
+  end if;
+end $$;
+
 select format('select pg_temp.lock_catalog(''pg_namespace''); grant usage on schema %I to %I', schema, :'cdc_user')
   from unnest(string_to_array(:'schemas', ' ')) as schema
  where not exists (select from pg_namespace, aclexplode(nspacl) where nspname = schema and grantee = quote_ident(:'cdc_user')::regrole)

@@ -78,6 +78,7 @@ create or replace function debezium.identify_rows_of(table_id regclass, is_publi
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
   t debezium.table_identity;
+  forbids_full boolean;
   needs_full boolean;
   has_identity boolean;
 begin
@@ -87,12 +88,17 @@ begin
     -- This function reads the current catalog.
     has_identity := pg_get_replica_identity_index(table_id) is not null;
   end if;
-  needs_full := is_published and (t.omits_key or t.loses_large_values or t.has_full_parent)
-                and not (t.has_virtual_column or t.has_column_list);
+  forbids_full := t.has_virtual_column or t.has_column_list;
+  needs_full := is_published and (t.omits_key or t.loses_large_values or t.has_full_parent) and not forbids_full;
 
-  if is_published and (not has_identity or t.has_key and t.has_virtual_column and (t.kind = 'f' or t.omits_key)) then
+  if is_published and (not has_identity or t.has_key and forbids_full and (t.kind = 'f' or t.omits_key and t.has_virtual_column)) then
     needs_full := (t.has_key and not needs_full) is not true;
-    execute format('alter table %s replica identity %s', table_id, case when needs_full then 'full' else 'default' end);
+    begin
+      execute format('alter table %s replica identity %s', table_id, case when needs_full then 'full' else 'default' end);
+    exception when object_in_use then
+      -- PostgreSQL cannot alter a table whose deferred constraints are still to be checked.
+      return false;
+    end;
     -- If the snapshot does not show the table, `full` may have been the application's choice.
     perform debezium.mark_widened(table_id, needs_full) where t.kind is not null;
   elsif t.kind <> 'f' and needs_full then

@@ -63,7 +63,8 @@ create table if not exists debezium.table_change (
   key text[],
   -- A change of values that the shape does not show, and the columns that it concerns, if they are known.
   cause text,
-  changed_columns name[]
+  changed_columns name[],
+  tries_left integer -- See prepare_at_commit().
 );
 
 create or replace function debezium.record_shape(table_id oid, is_created boolean) returns void

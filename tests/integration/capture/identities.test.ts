@@ -21,6 +21,11 @@ test.each(
       create table sale.part partition of sale.t default; alter table sale.t drop constraint t_pkey`,
     "the index of its identity is dropped": `${indexed}; drop index sale.t_n`,
     "that index is dropped concurrently": `${indexed}; drop index concurrently sale.t_n`,
+    "that index is dropped while a deferred constraint is pending": `${indexed}; create table away.p (id int primary key);
+      alter table sale.t add p int references away.p deferrable initially deferred;
+      begin; insert into sale.t values (0); delete from sale.t; drop index sale.t_n; commit`,
+    "the application publishes some of its columns": `${indexed}; alter table sale.t add id serial primary key;
+      create publication some_columns for table sale.t (id, n)`,
     "its identity is nothing": "create table sale.t (n int primary key); alter table sale.t replica identity nothing",
     "its key goes with a dropped type": `create domain away.id int; create table sale.t (id away.id primary key, n int);
       drop domain away.id cascade`,

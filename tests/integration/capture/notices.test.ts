@@ -100,7 +100,12 @@ describe("a monthly partition", () => {
     "drop table sale.january",
   ];
   const detach = "alter table sale.visit detach partition sale.january";
-  const ends = ["", detach, `${detach} concurrently`];
+  const ends = [
+    "",
+    detach,
+    `${detach} concurrently`,
+    `${detach}; alter table sale.january drop constraint january_pkey`,
+  ];
 
   test.each(ends)("that is emptied first is never reported (%s)", async (end) => {
     for (const statement of life("delete from sale.visit", end)) {
@@ -146,4 +151,18 @@ test("a gap ends with its table, and returns with the name", async () => {
   expect(await problems()).toEqual([]);
   await app("create table sale.a ()");
   expect(await problems()).toEqual([expect.stringContaining("(sale.a)")]);
+});
+
+test("a new table that gets its rows and then its keys in one transaction, as from a dump, has no gap", async () => {
+  await app(
+    "create table sale.t as select 1 as id, 2 as n; alter table sale.t add unique (n); alter table sale.t add primary key (id)",
+  );
+  expect(await said()).toEqual(nothing);
+});
+
+test("a captured schema that is missing is reported with the statement that repairs it", async () => {
+  await app("drop schema sale");
+  const [problem = ""] = await problems();
+  await app(/\((create schema \w+)\)/.exec(problem)?.[1] ?? "no statement");
+  expect(await said()).toEqual(nothing);
 });

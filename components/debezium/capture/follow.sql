@@ -94,6 +94,7 @@ begin
            ) end)
     from debezium.planned_request where ticket is not null;
   update debezium.reader set active_at = now(), is_blocking = first.blocks;
+  perform debezium.describe_tables_again() where first.blocks;
 end $$;
 
 -- Debezium has given up the tables that still have a ticket. A failure takes the tables after it along, so only the first is to blame.
@@ -131,6 +132,7 @@ begin
     update debezium.request set ended_at = null where ended_at is not null;
     delete from debezium.signal where type = 'pause-snapshot';
   end if;
+  perform debezium.check_cached_enums(former.session is distinct from own_session);
   if skips_bad_events and not exists (select from debezium.lost_slot where cause = skipping) then
     insert into debezium.lost_slot (cause) values (skipping);
   end if;

@@ -42,6 +42,8 @@ select debezium.note_outdated(k.name, cause)
         where t.id = any (debezium.with_descendants(array[k.id])) and t.kind <> 'f' and t.loses_large_values
           and (pg_stat_file(pg_relation_filepath(c.reltoastrelid), true)).size > 0
      )
+    union all
+    select 'before 0.7.0, events could have shifted values after a generated column' where debezium.can_shift(k.id)
   ) wrong (cause)
  where k.is_captured and exists (select from debezium.heartbeat) and debezium.may_have_rows(k.id);
 

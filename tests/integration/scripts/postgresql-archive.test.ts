@@ -146,8 +146,8 @@ describe("the check of a recovery", () => {
        ${start("recovered", "-c archive_mode=off -c hot_standby=off")}; until pg_isready --quiet; do sleep 0.3; done`,
       port,
     );
-  const check = (began = new Date()) =>
-    archive.run("python3 scripts/check_recovery.py", {
+  const check = (began = new Date(), script = "check_recovery.py") =>
+    archive.run(`python3 scripts/${script}`, {
       ...{ CLUSTER: "nx-postgresql-b", SOURCE: "nx-postgresql", SETTING: "b", BEGAN: began.toISOString() },
       ...{ SUPERUSER: "login", PGHOST: archive.folder, PGPORT: String(port) },
     });
@@ -174,6 +174,12 @@ describe("the check of a recovery", () => {
       "100",
       refusal(`WAL file ${segments[1]} is missing.*b.targetLsn 0/`),
     ]);
+    // The verdict is the same if the cluster's clock is an hour behind the store's.
+    const behind = "import time\nnow = time.time\ntime.time = lambda: now() - 3600\nimport check_recovery\n";
+    writeFileSync(path.join(archive.folder, "scripts/behind.py"), behind);
+    expect(await check(new Date(Date.now() - 3_600_000), "behind.py")).toEqual(
+      refusal(`WAL file ${segments[1]} is missing`),
+    );
     repair();
     expect(await check()).toEqual(refusal("the store failed during the recovery"));
   });

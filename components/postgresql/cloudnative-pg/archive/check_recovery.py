@@ -54,7 +54,9 @@ def refuse(problem: str, lsn: int) -> NoReturn:
 def main() -> None:
     ends = timeline_ends()
     archive = Archive(SOURCE)
-    newest = max((each for each, at in archive.archived.items() if at < BEGAN), default=None)
+    # The files have the times of the store's clock, which may differ from the cluster's.
+    began = BEGAN + archive.listed - time.time()
+    newest = max((each for each, at in archive.archived.items() if at < began), default=None)
     if newest is None:
         refuse(f"cannot be checked: the archive of {SOURCE} has no WAL from before the recovery", max(ends.values()))
     if ends.get(newest.timeline, 0) > newest.start:

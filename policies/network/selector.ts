@@ -5,7 +5,7 @@ import { allOf, not, verdict, type Verdict } from "./verdict.ts";
 
 export type Operator = "In" | "NotIn" | "Exists" | "DoesNotExist";
 
-interface Requirement {
+export interface Requirement {
   readonly key: string;
   readonly operator: Operator;
   readonly values: readonly string[];

@@ -3,7 +3,7 @@ import type { KubernetesObject } from "../kubernetes/objects.ts";
 import { Notes, type Value } from "../kubernetes/value.ts";
 import { nameLabel } from "./endpoints.ts";
 import { directions, type Direction } from "./objects.ts";
-import { everything, readSelector, selectorOf, type Selector } from "./selector.ts";
+import { everything, readSelector, selectorOf, type Requirement, type Selector } from "./selector.ts";
 
 export interface Reach {
   readonly directions: readonly Direction[];
@@ -26,13 +26,11 @@ export function reachOf({ group, kind, partial, value }: KubernetesObject): read
   if (partial || specs.length === 0 || root.get("specs").isUnknown) return [everywhere];
   return specs.flatMap((spec): Reach[] => {
     const reach = { ...everywhere, directions: directionsOf(spec) };
-    if (group === "cilium.io")
-      return spec.get("nodeSelector").isMap ? [] : [{ ...reach, ...ciliumSubject(spec.get("endpointSelector")) }];
-    if (group === "policy.networking.k8s.io") return [{ ...reach, ...adminSubject(spec.get("subject")) }];
-    if (group.endsWith("projectcalico.org")) return [{ ...reach, ...calicoSubject(spec) }];
+    const subjects = subjectsOf(group, kind, spec);
+    if (subjects !== undefined) return subjects.map((subject) => ({ ...reach, ...subject }));
     const pods = readSelector(spec.get("podSelector"));
     // Any other kind may isolate a direction for which it has no rules, as a NetworkPolicy does.
-    return [{ ...(group === "crd.antrea.io" || /^(Egress|FQDN)/.test(kind) ? reach : everywhere), pods }];
+    return [{ ...(/^(Egress|FQDN)/.test(kind) ? reach : everywhere), pods }];
   });
 }
 
@@ -49,6 +47,16 @@ function directionsOf(spec: Value): readonly Direction[] {
 
 type Subject = Omit<Reach, "directions">;
 
+const anyPod: Subject = { namespaces: everything, pods: everything };
+
+/** Undefined for an engine whose selectors the pack does not know. */
+function subjectsOf(group: string, kind: string, spec: Value): readonly Subject[] | undefined {
+  if (group === "cilium.io") return ciliumSubjects(spec);
+  if (group === "crd.antrea.io") return antreaSubjects(spec);
+  if (group === "policy.networking.k8s.io") return [adminSubject(spec.get("subject"))];
+  return group.endsWith("projectcalico.org") ? calicoSubjects(kind, spec) : undefined;
+}
+
 function adminSubject(subject: Value): Subject {
   const pods = subject.get("pods");
   return {
@@ -57,29 +65,82 @@ function adminSubject(subject: Value): Subject {
   };
 }
 
+/** Antrea takes `appliedTo` either for the whole policy or for each of its rules. */
+function antreaSubjects(spec: Value): readonly Subject[] {
+  const rules = directions.map((direction) => spec.get(direction));
+  const holders = spec.get("appliedTo").isEmpty
+    ? rules.flatMap((list) => (list.isUnknown ? [list] : list.items()))
+    : [spec];
+  const lists = holders.map((holder) => holder.get("appliedTo"));
+  if (lists.length === 0 || lists.some(({ isList }) => !isList)) return [anyPod];
+  return lists
+    .flatMap((list) => list.items())
+    .filter((entry) => !entry.get("nodeSelector").isMap)
+    .map((entry) => ({
+      namespaces: readSelector(entry.get("namespaceSelector")),
+      pods: readSelector(entry.get("podSelector")),
+    }));
+}
+
 /** Cilium adds labels of its own to those of a pod. Leaving out a requirement on one of them only widens the reach. */
-function ciliumSubject(selector: Value): Subject {
-  const all = readSelector(selector).requirements.map((each) => ({
+function ciliumSubjects(spec: Value): readonly Subject[] {
+  const all = readSelector(spec.get("endpointSelector")).requirements.map((each) => ({
     ...each,
     key: each.key.replace(/^(k8s|any):/, ""),
   }));
-  const ofNamespace = all.filter(({ key }) => key === "io.kubernetes.pod.namespace");
-  return {
-    namespaces: selectorOf(ofNamespace.map((each) => ({ ...each, key: nameLabel }))),
-    pods: selectorOf(all.filter(({ key }) => !/:|^io\.(cilium|kubernetes)\./.test(key))),
-  };
-}
-
-function calicoSubject(spec: Value): Subject {
-  return { namespaces: calicoSelector(spec.get("namespaceSelector")), pods: calicoSelector(spec.get("selector")) };
-}
-
-/** Reads `a == 'b' && c == 'd'`. Any other expression, or one with Calico's own labels, may select everything. */
-function calicoSelector(expression: Value): Selector {
-  const text = expression.content() ?? "";
-  const terms = text.split("&&").map((term) => /^([\w./-]+) *== *["']([\w.-]*)["']$/.exec(term.trim()));
-  if (text.includes("projectcalico.org/") || !terms.every((term) => term !== null)) return everything;
-  return selectorOf(
-    terms.map(([, key = "", value = ""]) => ({ key, operator: "In", values: [value], isIncomplete: false })),
+  // Reserved labels mark Cilium's own endpoints, such as those of its health checks.
+  const isReserved = all.some(
+    ({ key, operator }) => key.startsWith("reserved:") && ["In", "Exists"].includes(operator),
   );
+  if (isReserved || spec.get("nodeSelector").isMap) return [];
+  const prefix = "io.cilium.k8s.namespace.labels.";
+  const ofNamespace = all
+    .filter(({ key }) => key.startsWith(prefix))
+    .map((each) => ({ ...each, key: each.key.slice(prefix.length) }));
+  return [
+    {
+      namespaces: selectorOf([...ofNamespace, ...onNamespaceName(all, "io.kubernetes.pod.namespace")]),
+      pods: selectorOf(all.filter(({ key }) => !/:|^io\.(cilium|kubernetes)\./.test(key))),
+    },
+  ];
+}
+
+/** Translates the requirements on the label in which an engine keeps the name of the namespace. */
+function onNamespaceName(requirements: readonly Requirement[], label: string): readonly Requirement[] {
+  return requirements.filter(({ key }) => key === label).map((each) => ({ ...each, key: nameLabel }));
+}
+
+function calicoSubjects(kind: string, spec: Value): readonly Subject[] {
+  // A staged policy is not enforced, and these two flags confine a policy to the interfaces of nodes.
+  if (kind.startsWith("Staged") || spec.get("preDNAT").flag() || spec.get("doNotTrack").flag()) return [];
+  const isOfKubernetes = ({ key }: Requirement) => !/projectcalico\.org\/|^pc(ns|sa)\./.test(key);
+  return calicoAlternatives(spec.get("namespaceSelector")).flatMap((ofNamespace) =>
+    calicoAlternatives(spec.get("selector")).map((ofPod) => ({
+      namespaces: selectorOf([
+        ...ofNamespace.filter(isOfKubernetes),
+        ...onNamespaceName(ofNamespace, "projectcalico.org/name"),
+        ...onNamespaceName(ofPod, "projectcalico.org/namespace"),
+      ]),
+      pods: selectorOf(ofPod.filter(isOfKubernetes)),
+    })),
+  );
+}
+
+/** Reads terms that are joined by `&&` and `||`. An expression with groups in parentheses may select everything. */
+function calicoAlternatives(expression: Value): readonly (readonly Requirement[])[] {
+  const text = expression.content() ?? "";
+  if (/(?<!has|all|global)\(/.test(text)) return [[]];
+  return text.split("||").map((terms) => terms.split("&&").flatMap((term) => calicoTerm(term.trim()) ?? []));
+}
+
+/** Undefined for a term that a label selector cannot express, such as `starts with`. */
+function calicoTerm(term: string): Requirement | undefined {
+  const [, negation, label] = /^(!?) *has\( *([\w./-]+) *\)$/.exec(term) ?? [];
+  if (label !== undefined)
+    return { key: label, operator: negation ? "DoesNotExist" : "Exists", values: [], isIncomplete: false };
+  const [, key, comparison, operand = ""] =
+    /^([\w./-]+) *(==|!=|\bnot in|\bin) *(["'{][\w\s.,"'}-]+)$/.exec(term) ?? [];
+  if (key === undefined) return undefined;
+  const values = [...operand.matchAll(/["']([^"']*)["']/g)].map(([, value = ""]) => value);
+  return { key, operator: comparison === "==" || comparison === "in" ? "In" : "NotIn", values, isIncomplete: false };
 }

@@ -139,6 +139,11 @@ describe("an operator's resource", () => {
 describe("a policy of another engine", () => {
   const cilium = "cilium.io/v2:CiliumClusterwideNetworkPolicy";
   const calico = "projectcalico.org/v3:GlobalNetworkPolicy";
+  const antrea = "crd.antrea.io/v1beta1:ClusterNetworkPolicy";
+  const appliedTo = (name: string) => ({ appliedTo: [{ podSelector: app(name) }] });
+  const endpoints = (key: string, operator: string) => ({
+    endpointSelector: { matchExpressions: [{ key, operator }] },
+  });
   const admin = "policy.networking.k8s.io/v1alpha1:AdminNetworkPolicy";
   const inNamespace = (name: string) => ({
     endpointSelector: { matchLabels: { "k8s:io.kubernetes.pod.namespace": name } },
@@ -153,10 +158,44 @@ describe("a policy of another engine", () => {
     [cilium, { endpointSelector: unknownObject }, { nodeSelector: {} }],
     [calico, { selector: "app == 'cache' || app == 'db'" }, { selector: "app == 'cache'" }],
     [calico, { types: ["Ingress", "Egress"], egress: [{}] }, { types: ["Egress"] }],
+    [
+      cilium,
+      endpoints("reserved:health", "DoesNotExist"),
+      { endpointSelector: { matchLabels: { "reserved:health": "" } } },
+    ],
+    [
+      cilium,
+      endpoints("io.cilium.k8s.namespace.labels.lab", "DoesNotExist"),
+      endpoints("io.cilium.k8s.namespace.labels.lab", "Exists"),
+    ],
+    [calico, { selector: "has(app) && !has(node)" }, { selector: "has(node) || app != 'db'" }],
+    [calico, { selector: "app in {'cache', 'db'}" }, { selector: "app not in {'cache', 'db'}" }],
+    [calico, { selector: "!(has(a) && has(b) && has(c))" }, { selector: "all() && has(b)" }],
+    [calico, { selector: "app starts with 'd' || has(b)" }, { selector: "projectcalico.org/namespace == 'front'" }],
+    [
+      calico,
+      { namespaceSelector: "has(projectcalico.org/name)" },
+      { namespaceSelector: "projectcalico.org/name != 'back'" },
+    ],
+    [calico, { preDNAT: false }, { preDNAT: true }],
+    [antrea, appliedTo("db"), appliedTo("cache")],
+    [antrea, { ingress: [appliedTo("cache"), appliedTo("db")] }, { ingress: [appliedTo("cache")] }],
+    [antrea, { appliedTo: [{ group: "databases" }] }, { appliedTo: [{ nodeSelector: {} }] }],
+    [antrea, { appliedTo: unknownObject }, { appliedTo: [peer("front")] }],
     [admin, subject("back"), subject("front")],
   ])("%s excuses only its own pods and directions (%#)", (type, related, unrelated) => {
     expect(ofNetwork(...oneSided, custom(type, "", related))).toEqual([]);
     expect(ofNetwork(...oneSided, custom(type, "", unrelated))).toEqual(["counterpart"]);
+  });
+
+  test("excuses nothing while it is staged", () => {
+    expect(
+      ofNetwork(...oneSided, custom("projectcalico.org/v3:StagedGlobalNetworkPolicy", "", { selector: "all()" })),
+    ).toEqual(["counterpart"]);
+  });
+
+  test("may be a default-deny if it only leaves out some pods", () => {
+    expect(ofNetwork(shop, web, custom(calico, "", { selector: "k8s-app != 'kube-dns'" }))).toEqual([]);
   });
 
   test("is no default-deny if it names its pods", () => {

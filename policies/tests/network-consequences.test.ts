@@ -75,6 +75,14 @@ describe("closed-service", () => {
     expect(allControls(admitting("http"))).toEqual([]);
   });
 
+  test("does not report a Service whose type is unknown", () => {
+    const spec = { type: unknown, selector: { app: "web" }, ports: [{ port: 9090 }] };
+    expect(allControls(admitting(8080), inShop("core/v1:Service", { spec }))).toEqual([]);
+    expect(allControls(admitting(8080), inShop("core/v1:Service", { spec: { ...spec, type: "ClusterIP" } }))).toEqual([
+      "closed-service",
+    ]);
+  });
+
   test("is advisory in a mandatory pack", () => {
     const found = records([namespace("shop"), ...denied], just("network"));
     expect(found.filter(({ type }) => type === "finding")).toMatchObject([

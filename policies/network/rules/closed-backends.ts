@@ -44,7 +44,7 @@ export const closedService: NetworkRule = {
     const called = new Set(model.webhooks.map(({ namespace, service, port }) => `${namespace}/${service}:${port}`));
     for (const service of new Set([...model.namespaces.values()].flatMap(({ services }) => services))) {
       const { object, ports, isExposed } = service;
-      if (isExposed === "yes") continue;
+      if (isExposed !== "no") continue;
       const backends = ports
         .filter(({ port }) => !called.has(`${object.namespace}/${object.knownName}:${port}`))
         .flatMap((port) => backendsOf(model, service, port))

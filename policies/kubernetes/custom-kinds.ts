@@ -122,6 +122,8 @@ export function isConfiguration(group: string, kind: string): boolean {
 
 /** Whether a field such as `hostNetwork` in a kind is a rule about pods, or a chart's value, rather than a setting. */
 export function describesOtherPods(group: string, kind: string): boolean {
+  // The ClusterPolicy of NVIDIA's GPU operator configures that operator's own DaemonSets.
+  if (group === "nvidia.com") return false;
   return (
     /(Constraints?|Exception|Policy|PolicyGroup)$/.test(kind) ||
     group.endsWith(".gatekeeper.sh") ||

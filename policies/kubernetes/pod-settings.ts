@@ -8,7 +8,8 @@ export function hasPodSettings(holder: Value): boolean {
     podFlags.some((key) => holder.get(key).isSet) ||
     securityContextKeysOf(holder).length > 0 ||
     volumesOf(holder).length > 0 ||
-    hasHostPorts(holder)
+    hostFoldersOf(holder).length > 0 ||
+    hostPortsOf(holder).length > 0
   );
 }
 
@@ -37,7 +38,18 @@ export function volumesOf(holder: Value): readonly Value[] {
   });
 }
 
-export function hasHostPorts(holder: Value): boolean {
+/** Folders of the node that are given as text, such as Rook's `dataDirHostPath`. */
+export function hostFoldersOf(holder: Value): readonly Value[] {
+  return holder
+    .fields()
+    .filter(([key, value]) => key.endsWith("HostPath") && value.asComplete().content()?.startsWith("/"))
+    .map(([, value]) => value);
+}
+
+/** The entries that have a `hostPort`. Elsewhere, a field of that name is often the address of a server. */
+export function hostPortsOf(holder: Value): readonly Value[] {
   const ports = holder.get("ports");
-  return ports.isList && ports.items().some((port) => port.isMap && port.get("hostPort").isSet);
+  return [...(ports.isList ? ports.items() : []), holder.get("hostPortConfig")].filter(
+    (port) => port.isMap && port.get("hostPort").isSet && !isSwitchedOff(port),
+  );
 }

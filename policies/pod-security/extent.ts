@@ -39,7 +39,7 @@ const inherited: Readonly<Record<string, keyof SecurityContext>> = {
 /** The containers that a value of the pod applies to. Undefined if it gives them no rights, or names its container. */
 function containersReached({ path, value }: FieldOccurrence, pod: Pod, { id }: Check): readonly Part[] | undefined {
   if (id === "sysctls" || (path.startsWith(pod.annotationsPath) && value.startsWith("container."))) return undefined;
-  const volume = pod.volumes.find((each) => path.startsWith(`${each.path}.`));
+  const volume = pod.volumes.find((each) => path === each.sourcePath || path.startsWith(`${each.path}.`));
   const field = inherited[id];
   const listed = pod.containers.filter(({ isImplied }) => !isImplied);
   return listed.flatMap(({ name: container, securityContext, mounts }): Part[] => {

@@ -67,6 +67,8 @@ export interface Volume {
   readonly hostPath?: string;
   /** The sources that are set. If empty, the API server defaults the volume to an emptyDir before admission. */
   readonly sources: readonly string[];
+  /** The field that findings name, if an operator does not put the source below the volume. */
+  readonly sourcePath?: string;
 }
 
 /** Unless the pod's spec rules it out, a container runs as the user of its image, which may be root. */

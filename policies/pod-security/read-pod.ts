@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import type { PodTemplate } from "../kubernetes/objects.ts";
-import { hasHostPorts, securityContextKeysOf, volumesOf } from "../kubernetes/pod-settings.ts";
+import { hostFoldersOf, hostPortsOf, securityContextKeysOf, volumesOf } from "../kubernetes/pod-settings.ts";
 import { containerName, containersOf, type ContainerList } from "../kubernetes/pods.ts";
 import { derivedFrom } from "../kubernetes/secrets.ts";
 import { Notes, Value } from "../kubernetes/value.ts";
@@ -52,16 +52,21 @@ function withOperatorSettings(pod: Pod, { spec, isSettingsOnly }: PodTemplate): 
   const isListed = ({ path }: Volume) => !isSettingsOnly && path.startsWith(`${spec.path}.volumes[`);
   const isOfPod = (volume: Volume) =>
     isListed(volume) || volume.sources.some((each) => forbiddenSources.includes(each));
+  const named = (volume: Volume) =>
+    volume.name !== "" || isListed(volume) ? volume : { ...volume, name: volume.path.replace(/^.*\.|\[\d+\]/g, "") };
+  const ports = hostPortsOf(spec);
   return {
     ...pod,
     securityContext: readPodSecurityContext(keys.includes(podKey) ? spec.get(podKey) : unset),
-    volumes: volumesOf(spec).map(readVolume).filter(isOfPod),
+    volumes: [...volumesOf(spec).map(readVolume).filter(isOfPod), ...hostFoldersOf(spec).map(readHostFolder)].map(
+      named,
+    ),
     containers: [
       ...pod.containers,
       ...keys
         .filter((key) => key !== podKey)
         .map((key) => implied({ securityContext: readContainerSecurityContext(spec.get(key)) })),
-      ...(hasHostPorts(spec) ? [implied({ hostPorts: readHostPorts(spec, false) })] : []),
+      ...(ports.length > 0 ? [implied({ hostPorts: readHostPorts(ports, false) })] : []),
     ],
   };
 }
@@ -88,7 +93,7 @@ function readContainer(container: Value, list: ContainerList, hostNetwork: boole
     securityContext: readContainerSecurityContext(container.get("securityContext")),
     hostCgroupNamespace: container.get("hostCgroupNamespace").flag(false) ?? false,
     mounts: readMounts(container.get("volumeMounts")),
-    hostPorts: readHostPorts(container, hostNetwork && list !== "ephemeralContainers"),
+    hostPorts: readHostPorts(container.get("ports").items(), hostNetwork && list !== "ephemeralContainers"),
     handlerHosts: handlers(container).flatMap((handler) => {
       const host = handler.get("host");
       const name = host.text() ?? "";
@@ -107,15 +112,12 @@ function readMounts(mounts: Value): Container["mounts"] {
 }
 
 /** In a pod on the host network the API server defaults `hostPort` to `containerPort`. */
-function readHostPorts(container: Value, isDefaulted: boolean): Container["hostPorts"] {
-  return container
-    .get("ports")
-    .items()
-    .flatMap((entry) => {
-      const hostPort = entry.get("hostPort");
-      const port = hostPort.integer(0) || (isDefaulted ? entry.get("containerPort").integer(0) : 0) || 0;
-      return port === 0 ? [] : [{ path: hostPort.path, port }];
-    });
+function readHostPorts(ports: readonly Value[], isDefaulted: boolean): Container["hostPorts"] {
+  return ports.flatMap((entry) => {
+    const hostPort = entry.get("hostPort");
+    const port = hostPort.integer(0) || (isDefaulted ? entry.get("containerPort").integer(0) : 0) || 0;
+    return port === 0 ? [] : [{ path: hostPort.path, port }];
+  });
 }
 
 function handlers(container: Value): readonly Value[] {
@@ -179,6 +181,18 @@ function readProfileType(profile: Value, assume: string | undefined): string | u
 
 function textOrEmpty(options: Value, key: string): string {
   return options.get(key).text() ?? "";
+}
+
+function readHostFolder(folder: Value): Volume {
+  const text = folder.text() ?? "";
+  const { path } = folder;
+  return {
+    hostPath: derivedFrom(text, posix.normalize(text)),
+    path,
+    sourcePath: path,
+    name: "",
+    sources: ["hostPath"],
+  };
 }
 
 function readVolume(volume: Value): Volume {

@@ -71,6 +71,8 @@ describe("pod settings without containers", () => {
     ],
     ["spec.sidecars[0].securityContext.runAsUser", { initContainers: [], sidecars: [{ securityContext: root }] }],
     ["spec.extraVolumes[0].hostPath", { extraVolumes: [logs] }],
+    ["spec.dataDirHostPath", { dataDirHostPath: "/var/lib/agent" }],
+    ["spec.traces.hostPortConfig.hostPort", { traces: { hostPortConfig: { enabled: true, hostPort: 4317 } } }],
     ["spec.storage.hostPath", { storage: logs }],
     ["spec.ports[0].hostPort", { ports: [{ port: 4317, hostPort: 4317 }] }],
     ["spec.template.spec.containers[0].securityContext.privileged", { hostNetwork: false, template }],
@@ -86,8 +88,31 @@ describe("pod settings without containers", () => {
     ["constraints.gatekeeper.sh/v1beta1:K8sPSPHostNetworkingPorts", { parameters: { hostNetwork: true } }],
     ["helm.toolkit.fluxcd.io/v2:HelmRelease", { values: { hostNetwork: true } }],
     ["example.com/v1:Agent", { exporter: { enabled: false, hostNetwork: true } }],
+    ["example.com/v1:Agent", { hostPortConfig: { enabled: false, hostPort: 4317 }, server: { hostPort: "db:5432" } }],
+    ["example.com/v1:Agent", { hostNetwork: false, dataDirHostPath: "", useHostPath: false }],
+    ["example.com/v1:ClusterPolicy", { securityContext: root }],
+    [
+      "controlplane.cluster.x-k8s.io/v1beta1:KubeadmControlPlane",
+      { apiServer: { extraVolumes: [{ name: "audit", hostPath: "/var/log" }] } },
+    ],
   ])("%s asks for no forbidden pod", (type, spec) => {
     expect(blocking([inShop(type, { spec })], { all: "mandatory" })).toEqual([]);
+  });
+
+  test("NVIDIA's ClusterPolicy holds settings, not rules", () => {
+    const spec = { driver: { securityContext: { privileged: true } } };
+    expect(blocking([inShop("nvidia.com/v1:ClusterPolicy", { spec })], just("pod-security"))).toEqual(["privileged"]);
+  });
+
+  test("a volume without a name is named after its field", async () => {
+    const found = await analyze(agent({ buffer: { hostPath: logs.hostPath } }), just("pod-security"));
+    expect(found).toMatchObject([{ message: containing('volume "buffer"') }]);
+  });
+
+  test("a baseline accepts only the same folder of the node", () => {
+    const config = adopted(agent({ dataDirHostPath: "/data" }));
+    expect(blocking(agent({ dataDirHostPath: "/data" }), config)).toEqual([]);
+    expect(blocking(agent({ dataDirHostPath: "/etc" }), config)).toEqual(["restrictedVolumes"]);
   });
 
   test("a baseline accepts them, but no more", () => {

@@ -6,8 +6,8 @@ const noHostPaths: Rule = (pod) => {
   return {
     reason: "hostPath volumes",
     detail: `${plural(volumes.length, "volume")} ${quoted(volumes.map(({ name }) => name))}`,
-    fields: volumes.map(({ path, name, hostPath = `hostPath:${name}` }) => ({
-      path: `${path}.hostPath`,
+    fields: volumes.map(({ path, sourcePath, name, hostPath = `hostPath:${name}` }) => ({
+      path: sourcePath ?? `${path}.hostPath`,
       value: "set",
       values: [hostPath],
     })),

@@ -48,7 +48,7 @@ const onlyAllowedSources: Rule = (pod) => {
       `${plural(volumes.length, "volume")} ${quoted(volumes.map(({ name }) => name))} ` +
       `${plural(volumes.length, "uses", "use")} ${plural(types.length, "restricted volume type")} ${quoted(types)}`,
     fields: volumes.map((volume) => ({
-      path: `${volume.path}.${forbiddenSource(volume)}`,
+      path: volume.sourcePath ?? `${volume.path}.${forbiddenSource(volume)}`,
       value: "set",
       values: [volume.hostPath ?? `${forbiddenSource(volume)}:${volume.name}`],
     })),

@@ -49,6 +49,13 @@ begin
   end loop;
 end $$;
 
+-- pg_relation_size() would lock the table.
+create or replace function debezium.file_size(table_id oid) returns bigint
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  return coalesce((pg_stat_file(pg_relation_filepath(table_id), true)).size, 0);
+end $$;
+
 -- Whether a table, or one of its partitions, has rows. If that cannot be found out at once, the answer is yes.
 create or replace function debezium.may_have_rows(table_id oid) returns boolean
   language plpgsql set search_path = pg_catalog, pg_temp as $$
@@ -58,7 +65,7 @@ declare
   bytes bigint;
 begin
   foreach part in array debezium.with_descendants(array[table_id]) loop
-    bytes := coalesce((pg_stat_file(pg_relation_filepath(part), true)).size, 0);
+    bytes := debezium.file_size(part);
     continue when bytes = 0;
     bytes_left := bytes_left - bytes;
     if bytes_left < 0 or debezium.has_old_snapshot() then
@@ -84,14 +91,17 @@ begin
   return false;
 end $$;
 
--- The same question for a table that the statement has just dropped. Its file remains until the commit. The caller must still see the
--- table in the catalog: see dispatcher.sql.
-create or replace function debezium.may_have_had_rows(table_id oid) returns boolean
+-- Whether a table that the statement has just dropped may have had pages. Its files remain until the commit. The caller must still see
+-- the table in the catalog: see dispatcher.sql.
+create or replace function debezium.had_pages(table_id oid) returns boolean
   language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 begin
-  return not exists (
-    select from pg_class
-     where oid = table_id and not debezium.is_committed(xmax) and (relkind = 'p' or reltablespace = 0
-       and (pg_stat_file(rtrim(pg_relation_filepath('pg_class'), '0123456789') || relfilenode, true)).size = 0)
+  return exists (
+    select from unnest(debezium.with_descendants(array[table_id])) part where not exists (
+      select from pg_class
+       where oid = part and not debezium.is_committed(xmax) and (relkind <> 'r' or reltablespace = 0
+         and (pg_stat_file(rtrim(pg_relation_filepath('pg_class'), '0123456789') || relfilenode, true)).size = 0)
+      offset 0
+    )
   );
 end $$;

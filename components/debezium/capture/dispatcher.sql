@@ -77,12 +77,10 @@ begin
     select * from pg_event_trigger_dropped_objects() o
      where not is_temporary and schema_name is distinct from 'pg_toast'
        and object_type in ('table', 'table column', 'index', 'publication namespace', 'publication relation')
-     -- A partitioned table comes after its partitions, which say whether it had rows.
-     order by (select relkind from pg_class where oid = o.objid limit 1) = 'p' nulls first
   loop
     case dropped.object_type
       when 'table' then
-        perform debezium.record_drop(dropped.objid, dropped.objid <> all (emptied) and debezium.may_have_had_rows(dropped.objid));
+        perform debezium.record_drop(dropped.objid, debezium.had_pages(dropped.objid), dropped.objid = any (emptied));
       when 'table column' then
         perform debezium.record_new_values(dropped.objid, 'a column was renamed, dropped or given another type', null);
         tables := tables || dropped.objid;

@@ -8,7 +8,8 @@ create table if not exists debezium.known_table (
   left_rows boolean not null default true, -- For a name that is no longer captured: consumers may still hold rows of its last table.
   id regclass unique, -- This and the shape are null unless the name is captured.
   columns text[],
-  key text[]
+  key text[],
+  is_detached boolean not null default false -- The table was a partition.
 );
 create table if not exists debezium.known_partition (id regclass primary key, root regclass not null);
 
@@ -56,8 +57,9 @@ begin
   if lacks_events then
     insert into debezium.request (table_id, is_detached) values (change.table_id, is_detached);
   end if;
-  insert into debezium.known_table (name, id, columns, key) values (change.name, change.table_id, change.columns, change.key)
-  on conflict (name) do update set (is_captured, id, columns, key) = (true, excluded.id, excluded.columns, excluded.key);
+  insert into debezium.known_table (name, id, columns, key, is_detached) values (change.name, change.table_id, change.columns, change.key, is_detached)
+  on conflict (name) do update
+    set (is_captured, id, columns, key, is_detached) = (true, excluded.id, excluded.columns, excluded.key, excluded.is_detached);
 end $$;
 
 create or replace function debezium.note_change(change debezium.table_change) returns void
@@ -87,7 +89,8 @@ begin
 
   select * into known from debezium.known_table where id = change.table_id;
   if known.name is distinct from change.name then
-    perform debezium.note_departure(known, change.has_rows) where known.name is not null;
+    -- Deletes that Debezium has not read yet lose their keys when the table loses its name.
+    perform debezium.note_departure(known, change.has_rows or change.has_pages is true and not known.is_detached) where known.name is not null;
     -- The partitions of a detached table that is itself partitioned come later in the journal, so they still have their former root.
     perform debezium.note_arrival(change, exists (
               select from debezium.known_partition
@@ -96,11 +99,12 @@ begin
       where change.name is not null;
   elsif known.name is not null and (known.columns, known.key) is distinct from (change.columns, change.key) then
     update debezium.known_table set columns = change.columns, key = change.key where name = known.name;
-    if not change.has_rows then
+    -- Deletes that Debezium has not read yet would get the new key, and would then remove nothing from a copy.
+    if not change.has_rows and (change.has_pages and known.key <> change.key) is not true then
       return;
-    elsif known.key <> change.key and exists (select from debezium.request where table_id = known.id and is_held and is_detached) then
-      -- Retention jobs drop the indexes of a partition that they have detached. Nobody has asked for a copy of that table.
-      perform debezium.note_outdated(known.name, 'its message keys changed', true);
+    elsif known.key <> change.key and known.is_detached then
+      -- Retention jobs drop the indexes of a partition that they have detached, which must not raise an alert every month.
+      perform debezium.note_outdated(known.name, 'its message keys changed', true) where change.has_rows;
     elsif known.key <> change.key then
       perform debezium.note_table_gap(known.name, new_keys, change.began);
     elsif not known.columns <@ change.columns then
@@ -136,7 +140,7 @@ begin
       union select id::oid from debezium.known_partition where all_tables
       union select unnest(debezium.all_tables()) where all_tables
     )
-    select id, began, table_id, has_rows,
+    select id, began, table_id, has_rows, has_pages,
            -- Another event trigger may have altered a new table before the dispatcher saw its creation.
            max(id) filter (where is_created) over same_transaction >= id is true,
            name, root, columns, filled,
@@ -149,7 +153,7 @@ begin
     union all
     select * from entry where cause is not null
     union all
-    select null, now(), c.table_id, null, false, s.name, s.root, s.columns, s.filled, s.key, null, null, null
+    select null, now(), c.table_id, null, null, false, s.name, s.root, s.columns, s.filled, s.key, null, null, null
       from compared c left join lateral (select * from debezium.table_shape where table_id = c.table_id limit 1) s on true
      order by id, root nulls last
   loop

@@ -54,6 +54,7 @@ create table if not exists debezium.table_change (
   began timestamptz not null default now(), -- This identifies the transaction.
   table_id regclass not null,
   has_rows boolean,
+  has_pages boolean, -- It has rows, or had some until recently.
   is_created boolean not null default false,
   -- The table's shape after the statement. A dropped table has no name and no root. `columns` is null if the shape is unknown.
   name text,
@@ -69,16 +70,19 @@ create table if not exists debezium.table_change (
 
 create or replace function debezium.record_shape(table_id oid, is_created boolean) returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  has_pages constant boolean := exists (select from unnest(debezium.with_descendants(array[table_id])) part where debezium.file_size(part) > 0);
 begin
-  insert into debezium.table_change (table_id, has_rows, is_created, name, root, columns, filled, key)
-  select record_shape.table_id, debezium.may_have_rows(record_shape.table_id), is_created, s.name, s.root, s.columns, s.filled, s.key
+  insert into debezium.table_change (table_id, has_rows, has_pages, is_created, name, root, columns, filled, key)
+  select record_shape.table_id, has_pages and debezium.may_have_rows(record_shape.table_id), has_pages, is_created,
+         s.name, s.root, s.columns, s.filled, s.key
     from (select) one left join debezium.table_shape s on s.table_id = record_shape.table_id;
 end $$;
 
-create or replace function debezium.record_drop(table_id oid, had_rows boolean) returns void
+create or replace function debezium.record_drop(table_id oid, had_pages boolean, was_emptied boolean) returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
-  insert into debezium.table_change (table_id, has_rows, columns) values (table_id, had_rows, '{}');
+  insert into debezium.table_change (table_id, has_rows, has_pages, columns) values (table_id, had_pages and not was_emptied, had_pages, '{}');
 end $$;
 
 create or replace function debezium.record_new_values(table_id oid, cause text, changed_columns name[]) returns void

@@ -77,7 +77,7 @@ begin
   );
 end $$;
 
--- The third fact: which tables a DROP TABLE is about to drop. Afterwards, a table whose rows were deleted looks like one with rows.
+-- The third fact: which partitions a DROP TABLE is about to drop. Afterwards, one whose rows were deleted looks like one with rows.
 -- The limits keep a long script cheap. A table that is left out is judged by the size of its file.
 create or replace function debezium.empty_tables_to_drop() returns oid[]
   language plpgsql set search_path = pg_catalog, pg_temp set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off as $$
@@ -86,7 +86,7 @@ begin
     select part from unnest(debezium.with_descendants(array(
       select unnest(array(
                select oid from pg_class
-                where relname = t.name and relkind in ('r', 'p') and relpersistence = 'p'
+                where relname = t.name and relkind in ('r', 'p') and relpersistence = 'p' and relispartition
                   and coalesce(relnamespace = to_regnamespace(quote_ident(t.schema)), true)
              ))
         from unnest((debezium.current_statements())[:50]) statement,

@@ -40,7 +40,7 @@ select debezium.note_outdated(k.name, cause)
      where exists (
        select from debezium.table_identity t join pg_class c on c.oid = t.id
         where t.id = any (debezium.with_descendants(array[k.id])) and t.kind <> 'f' and t.loses_large_values
-          and (pg_stat_file(pg_relation_filepath(c.reltoastrelid), true)).size > 0
+          and debezium.file_size(c.reltoastrelid) > 0
      )
     union all
     select 'before 0.7.0, events could have shifted values after a generated column' where debezium.can_shift(k.id)

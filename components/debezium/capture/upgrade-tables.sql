@@ -16,7 +16,8 @@ begin
     alter table debezium.signal alter data type text;
   end if;
   if pg_temp.lacks_column('debezium.known_table', 'id') then
-    alter table debezium.known_table add left_rows boolean not null default true, add id regclass unique, add columns text[], add key text[];
+    alter table debezium.known_table add left_rows boolean not null default true, add id regclass unique, add columns text[], add key text[],
+      add is_detached boolean not null default false;
   end if;
   if pg_temp.lacks_column('debezium.request', 'is_detached') then
     alter table debezium.request add is_detached boolean not null default false;

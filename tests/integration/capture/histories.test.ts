@@ -141,7 +141,7 @@ test.each([
       if (wrong.length > 0) throw new Error(`${wrong.join("\n")}\nafter:\n${done.join(";\n")}`);
     }
   });
-  const numRuns = Number(process.env["BANA_HISTORIES"] ?? 4);
+  const numRuns = Number(process.env["BANA_DDL_HISTORIES"] ?? 4);
   await fc.assert(history, { seed: 20270102 + Number(hasRows), numRuns, endOnFailure: true });
   expect(accepted).toBeGreaterThan(20 * numRuns);
 });

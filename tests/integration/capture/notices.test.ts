@@ -53,15 +53,18 @@ describe.each(Object.entries(layouts))("%s", (_, layout) => {
     expect(await superuser("select debezium.open_gaps(), count(*) from debezium.request")).toEqual(["0|0"]);
   });
 
-  test.each(breaking)("with rows gets a gap after: %s", async (statements) => {
-    await migrate(`${create}; ${fill}; ${statements}`);
-    expect(await problems()).toEqual([expect.stringContaining("Deletes in the tables (sale.t) may be")]);
-  });
+  test.each(breaking.flatMap((statements) => [statements, `delete from sale.t; ${statements}`]))(
+    "with rows gets a gap after: %s",
+    async (statements) => {
+      await migrate(`${create}; ${fill}; ${statements}`);
+      expect(await problems()).toEqual([expect.stringContaining("Deletes in the tables (sale.t) may be")]);
+    },
+  );
 
   test.each(["", `${fill}; delete from sale.t`, `${fill}; truncate sale.t`])(
     "without rows gets no report after any migration (%s)",
     async (history) => {
-      for (const statements of [...outdating, ...breaking]) {
+      for (const statements of [...outdating, ...(history.includes("delete") ? [] : breaking)]) {
         await reset();
         await migrate(`${create}; ${history}; ${statements}`);
         expect({ statements, ...(await said()) }).toEqual({ statements, ...nothing });

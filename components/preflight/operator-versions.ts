@@ -38,28 +38,62 @@ const checkUntested: Check = async (cluster, settings) => {
   return (await Promise.all(findings)).flat();
 };
 
-/** Keeps new layers from the release in which a primary can start before it holds the lease (cloudnative-pg#11354). */
-const checkLease: Check = async (cluster, settings, planned) => {
-  if ((await versionInUse(cluster, settings, cloudNativePg)) !== "1.30.0") return [];
-  const fix = cloudNativePg.isInstalled(settings)
-    ? `Raise it, and the tag of images.cloudNativePg: ${setCommand("operators.cloudNativePg.version", "1.30.2")}`
-    : `Update the operator in namespace ${settings.operators.cloudNativePg.namespace} to 1.30.1 or a later 1.30`;
-  const text = `operators.cloudNativePg: with version 1.30.0, a failover can leave two primaries. ${fix}`;
-  return [errorUnless(await anyMayExist(cluster, ofKind("Cluster", planned)), text)];
+/** The first releases without the known faults in failover and recovery, and the settings of their images. */
+const patched = {
+  cloudNativePg: { operator: cloudNativePg, version: "1.30.3", imageSuffixes: { cloudNativePg: "" } },
+  barmanCloud: {
+    operator: barmanCloud,
+    version: "0.15.1",
+    imageSuffixes: { barmanCloud: "", barmanCloudSidecar: "-sidecar" },
+  },
+};
+
+/** Tells the user how to get to the patched release, whose manifest has no built-in checksum. */
+function upgradeSteps(settings: Settings, section: keyof typeof patched): string {
+  const { operator, version, imageSuffixes } = patched[section];
+  const { title, image, tag, manifest } = operator.releases;
+  if (!operator.isInstalled(settings))
+    return `Upgrade ${title} in namespace ${settings.operators.cloudNativePg.namespace} to ${version}`;
+  const hasOwnManifest = settings.operators[section].manifest !== undefined;
+  const commands = [
+    setCommand(`operators.${section}.version`, version),
+    setCommand(`operators.${section}.sha256`, "SHA256"),
+    ...(hasOwnManifest ? [setCommand(`operators.${section}.manifest`, "YOUR_COPY")] : []),
+    ...Object.entries(imageSuffixes).map(([key, suffix]) =>
+      setCommand(`images.${key}`, `${image}${suffix}:${tag(version)}`),
+    ),
+  ];
+  return (
+    `Upgrade to ${version}, which restarts PostgreSQL. Review its manifest, compute SHA256 with ` +
+    `\`curl -fsSL ${manifest(version)} | sha256sum\`, and run ${commands.join(", ")}. See "Upgrade" in docs/operators.md`
+  );
+}
+
+const checkFailover: Check = async (cluster, settings, planned) => {
+  const version = await versionInUse(cluster, settings, cloudNativePg);
+  if (version === undefined || isAtLeast(version, patched.cloudNativePg.version)) return [];
+  const text = (fault: string) =>
+    `operators.cloudNativePg: with version ${version}, ${fault}. ${upgradeSteps(settings, "cloudNativePg")}`;
+  // cloudnative-pg#12023 and #11940
+  if (version !== "1.30.0") return [warning(text("a failover can, in rare cases, lose acknowledged commits"))];
+  // Keeps new layers from the release in which a primary can start before it holds the lease (cloudnative-pg#11354).
+  const isRunning = await anyMayExist(cluster, ofKind("Cluster", planned));
+  return [errorUnless(isRunning, text("a failover can leave two primaries or lose acknowledged commits"))];
 };
 
 const checkRestores: Check = async (cluster, settings, planned) => {
   const [operator, plugin] = await Promise.all(
     [cloudNativePg, barmanCloud].map((each) => versionInUse(cluster, settings, each)),
   );
-  const fix = "Use a plugin after 0.15.0, and rehearse a recovery";
-  // plugin-barman-cloud#1113
-  if (plugin === "0.15.0")
-    return [
-      warning(`operators.barmanCloud: version 0.15.0 can fail to restore WAL on its read-only file system. ${fix}`),
-    ];
+  if (plugin === undefined || isAtLeast(plugin, patched.barmanCloud.version)) return [];
+  const fix = upgradeSteps(settings, "barmanCloud");
   // 1.31 restores in the instance's pod, whose sidecar lacked the hooks before plugin-barman-cloud#1025.
-  if (!operator || !plugin || !isAtLeast(operator, "1.31.0") || isAtLeast(plugin, "0.15.0")) return [];
+  const lacksHooks = operator !== undefined && isAtLeast(operator, "1.31.0") && !isAtLeast(plugin, "0.15.0");
+  if (!lacksHooks) {
+    // plugin-barman-cloud#1113
+    const fault = "can, in rare cases, fail to restore WAL that was archived during a failover";
+    return [warning(`operators.barmanCloud: version ${plugin} ${fault}. ${fix}`)];
+  }
   const recoveries = ofKind("Cluster", planned).filter((each) => metadataOf(each).name in settings.postgresql.recovery);
   const exist = await Promise.all(recoveries.map((each) => anyMayExist(cluster, [each])));
   const text = `operators.barmanCloud: CloudNativePG ${operator} cannot recover from a backup with version ${plugin}. ${fix}`;
@@ -96,4 +130,4 @@ const checkKafkaMetadata: Check = async (cluster, settings, planned) => {
   return [warning(`kafka.strimzi: the metadata version ${now} ${text}. ${keep}`)];
 };
 
-export const operatorVersionChecks = [checkUntested, checkLease, checkRestores, checkKafka, checkKafkaMetadata];
+export const operatorVersionChecks = [checkUntested, checkFailover, checkRestores, checkKafka, checkKafkaMetadata];

@@ -83,7 +83,12 @@ describe("nodes", () => {
   });
 
   test("of the pool `default` must be two for a failover, unless PostgreSQL has one node anyway", async () => {
-    const settings = { postgresql: { implementation: "cloudnative-pg", backup: { enabled: false } } };
+    const settings = {
+      postgresql: { implementation: "cloudnative-pg", backup: { enabled: false } },
+      // The default version causes a warning of its own.
+      operators: { cloudNativePg: { version: "1.30.3", sha256: "0".repeat(64) } },
+      images: { cloudNativePg: "operator:1.30.3" },
+    };
     const withMore = (...names: string[]) => [
       ...pools({}),
       ...names.map((pool) => node(pool, { "node.kubernetes.io/pool": pool })),

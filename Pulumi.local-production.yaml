@@ -25,7 +25,7 @@ config:
     postgresql: local.bana/debian-postgresql:17
     pgbouncer: local.bana/debian-pgbouncer:1.24
     cloudNativePgPostgresql: local.bana/debian-cnpg-postgresql:17
-    cloudNativePgPooler: local.bana/debian-cnpg-pgbouncer:1.24
+    cloudNativePgPooler: local.bana/debian-cnpg-pgbouncer:1.26
     cloudNativePg: local.bana/go-cloudnative-pg:1.30.2
     barmanCloud: local.bana/go-plugin-barman-cloud:0.14.0
     barmanCloudSidecar: local.bana/pypi-barman-sidecar:0.14.0

@@ -8,6 +8,8 @@ config:
   bana-data-layer:images:
     # The default, 3.0.0, can skip changes around a blocking snapshot: docs/change-data-capture.md.
     debezium: quay.io/debezium/connect:3.7.1.Final
+    # The default, 1.25.2, has known vulnerabilities. 1.26.1 ignores a client's search_path: docs/pooling.md.
+    cloudNativePgPooler: ghcr.io/cloudnative-pg/pgbouncer:1.26.1
   bana-data-layer:operators:
     # Set `install` and the manifest's `sha256` to let this program install it: docs/install.md.
     strimzi: { mode: existing }

@@ -19,7 +19,7 @@ export const images = z.strictObject({
     )
     .default("ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie"),
   cloudNativePgPooler: image()
-    .describe("PgBouncer for CloudNativePG")
+    .describe("PgBouncer for CloudNativePG. The default has known vulnerabilities; `production` sets 1.26.1")
     .default("ghcr.io/cloudnative-pg/pgbouncer:1.25.2"),
   redis: image().describe("Redis 7").default("redis:7-alpine"),
   kafka: image()

@@ -1,4 +1,5 @@
 import { poolerConnections, type NodePool, type PgBouncerSettings, type RolePools } from "../../settings/index.ts";
+import { mustIgnoreSearchPath } from "../../settings/pgbouncer-version.ts";
 import { commonLabels } from "../../contract/names.ts";
 import { dnsConfig, leavingLostNodes } from "../../kubernetes/pod.ts";
 import type { PostgresqlTransport } from "../transport.ts";
@@ -52,7 +53,13 @@ function sizes({ poolMode, settings, rolePools }: Sized) {
   };
 }
 
-const parameters = ({ poolMode, settings, rolePools, transport }: PoolerArgs): Readonly<Record<string, string>> =>
+const parameters = ({
+  poolMode,
+  settings,
+  rolePools,
+  image,
+  transport,
+}: PoolerArgs): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries({
       max_client_conn: settings.maxClientConnections,
@@ -60,6 +67,8 @@ const parameters = ({ poolMode, settings, rolePools, transport }: PoolerArgs): R
       max_prepared_statements: 200,
       server_reset_query: "DISCARD ALL",
       server_reset_query_always: settings.resetSession ? 1 : 0,
+      // The operator adds extra_float_digits and options to this list.
+      ...(mustIgnoreSearchPath(image) && { ignore_startup_parameters: "search_path" }),
       server_lifetime: settings.serverLifetime,
       idle_transaction_timeout: settings.idleTransactionTimeout,
       query_wait_timeout: settings.queryWaitTimeout,

@@ -1,5 +1,9 @@
 /** A layer of the last release comes over by one plain `pulumi up`, from Debezium 3.0 to 3.7, while clients write to every store. */
-import { cloudNativePgPostgresql } from "../../../tools/local/images/cloudnative-pg.ts";
+import {
+  cloudNativePgPooler,
+  cloudNativePgPostgresql,
+  olderCloudNativePgPooler,
+} from "../../../tools/local/images/cloudnative-pg.ts";
 import { debezium, newerDebezium } from "../../../tools/local/images/debezium.ts";
 import { tagImage } from "../../../tools/local/node/images.ts";
 import { pidOf } from "../../../tools/local/workers.ts";
@@ -33,11 +37,13 @@ beforeAll(async () => {
   await configure("postgresql.maxConnections", "150");
   await configure("clients.reports.postgresql.read[0]", "public");
   await configure("images.debezium", debezium.reference);
+  await configure("images.cloudNativePgPooler", olderCloudNativePgPooler.reference);
   await unset("postgresql.backup.drill");
   await deployRelease(upgradeFrom("761942e8"));
   await configure("postgresql.backup.drill", "0 4 * * 0");
   await unset(setting);
   await configure("images.debezium", newerDebezium.reference);
+  await configure("images.cloudNativePgPooler", cloudNativePgPooler.reference);
   await client.start();
   await writers.start();
   await allReady();
@@ -46,7 +52,9 @@ afterAll(() => Promise.all([writers.remove(), client.remove()]));
 
 test("one update brings it over, and a second preview shows no change", async () => {
   await expectOneRestart(async () => {
-    expect(await pulumi("up", "--yes", "--suppress-outputs")).toContain(`${setting} ${newest}`);
+    const said = await pulumi("up", "--yes", "--suppress-outputs");
+    expect(said).toContain(`${setting} ${newest}`);
+    expect(said).toContain("alter role NAME set search_path");
   });
   expect(await images()).toEqual([former, former, former]);
   expect(await workerGet("/connector-plugins")).toContain('"version":"3.7.');

@@ -1,25 +1,19 @@
 /** A real PgBouncer between clients and the primary. */
-import { afterEach, beforeEach, describe, expect, test } from "@jest/globals";
-import { readdirSync, readFileSync } from "node:fs";
+import { afterEach, describe, expect, test } from "@jest/globals";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import pg from "pg";
-import { readFiles } from "../../../components/kubernetes/config-files.ts";
-import { poolerSpec } from "../../../components/postgresql/cloudnative-pg/pooler.ts";
-import { iniFile } from "../../../components/postgresql/statefulset/pooler/pods.ts";
-import type { Settings } from "../../../components/settings/index.ts";
-import { rolePools } from "../../../components/settings/pooled-connections.ts";
-import { postgresqlTransport } from "../../../components/postgresql/transport.ts";
+import { cloudNativePgPooler } from "../../../tools/local/images/cloudnative-pg.ts";
 import { pgbouncer } from "../../../tools/local/images/postgresql.ts";
 import { stackSettings } from "../../../tools/pages/given-settings.ts";
 import { eventually } from "../../e2e/support/eventually.ts";
 import { settingsWith } from "../../unit/program/preflight.ts";
 import { Container } from "./container.ts";
+import { mountPasswords, onOperator, onStatefulSets, startPooler } from "./pooler-config.ts";
 import { application, database, reconciledPrimary } from "./reconciled.ts";
 
 const { pair, primary, apply } = reconciledPrimary(25500);
 const port = 25502;
-const folder = path.resolve(import.meta.dirname, "../../../components/postgresql/statefulset/pooler");
-const files = readFiles(folder, readdirSync(folder));
 const postgresql = { read: ["sale"] };
 const soon = <Result>(condition: () => Promise<Result>) => eventually(condition, { interval: 0.2 });
 let pod: Container;
@@ -31,41 +25,10 @@ async function connect(user: string, name = database, password = `${user}-first`
   return client;
 }
 
-function mountPasswords(suffix: string): void {
-  for (const [role, username] of Object.entries({ superuser: "postgres", app: application }))
-    pod.mount(`credentials/${role}`, { username, password: `${username}-${suffix}` });
-}
-
-async function start(ini: string): Promise<void> {
-  const local = ini
-    .replaceAll(/host=\S+ port=\d+/g, `host=127.0.0.1 port=${primary.port}`)
-    .replaceAll("/run/pgbouncer", "/tmp");
-  pod.mount("config", { ...files, "pgbouncer.ini": `${local}\nlisten_addr = 127.0.0.1\nlisten_port = ${port}\n` });
-  mountPasswords("first");
-  const env = { CREDENTIALS: "/tmp/credentials", USERLIST: "/tmp/userlist.txt" };
-  await pod.run(["sh", "/tmp/config/write-userlist.sh"], env);
-  pod.start(["sh", "/tmp/config/start.sh", "pgbouncer", "/tmp/config/pgbouncer.ini"], env);
+async function start(ini: string, image = pgbouncer): Promise<void> {
+  pod = await Container.of(image);
+  await startPooler(pod, ini, { pooler: port, primary: primary.port });
   await soon(() => connect(application));
-}
-
-const onStatefulSets = (settings: Settings) =>
-  iniFile(files["pgbouncer.ini"] ?? "", settings.pgbouncer, undefined, rolePools(settings));
-
-/** As the operator writes it, but for the login with which it looks up roles. */
-function onOperator(settings: Settings, poolMode: "transaction" | "session"): string {
-  const unused = { name: "", cluster: "", image: "", scripts: "", login: "", pool: settings.nodePools.stateful };
-  const { parameters } = poolerSpec({
-    ...unused,
-    poolMode,
-    transport: postgresqlTransport(undefined),
-    settings: settings.pgbouncer,
-    rolePools: rolePools(settings),
-  }).pgbouncer;
-  return [
-    `[databases]\n* = host=primary port=5432\n[pgbouncer]\npool_mode = ${poolMode}`,
-    ...(onStatefulSets(settings).match(/^(auth_|admin_users).*/gm) ?? []),
-    ...Object.entries(parameters).map((entry) => entry.join(" = ")),
-  ].join("\n");
 }
 
 /** Opens more transactions than any pool has connections, and waits until so many have begun. */
@@ -86,7 +49,6 @@ async function crowd(user: string, name: string, served: number, password?: stri
   expect(begun).toBe(served);
 }
 
-beforeEach(async () => void (pod = await Container.of(pgbouncer)));
 afterEach(() => pod.remove());
 
 describe("the application gets connections beside", () => {
@@ -111,6 +73,7 @@ describe("the application gets connections beside", () => {
     apply({ clients });
     await start(
       onOperator(settingsWith({ ...given, clients, pgbouncer: { ...(given["pgbouncer"] as object), ...small } }), mode),
+      cloudNativePgPooler,
     );
     await crowd("reports", database, served, "reports-1");
     await crowd(application, database, left);
@@ -139,7 +102,7 @@ test("a primary and a pooler that no update restarts follow their Secrets", asyn
   await start(onStatefulSets(settingsWith()));
   expect(primary.script("alive.sh")).toEqual({ code: 0, output: "" });
   pair.setPasswords("it's-next");
-  mountPasswords("it's-next");
+  mountPasswords(pod, "it's-next");
   expect(primary.script("alive.sh")).toEqual({ code: 0, output: "" });
   for (const user of [application, "postgres"]) {
     await soon(async () => (await connect(user, `${database}_session`, `${user}-it's-next`)).query("select"));

@@ -88,7 +88,7 @@ test("pgbouncer.ini has the specification's values", () => {
     path.resolve(import.meta.dirname, "../../../components/postgresql/statefulset/pooler/pgbouncer.ini"),
     "utf8",
   );
-  const lines = iniFile(template, settings.pgbouncer).split("\n");
+  const lines = iniFile(template, settings.images.pgbouncer, settings.pgbouncer).split("\n");
   expect(lines).toEqual(
     expect.arrayContaining([
       "nx_seller_core = host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 dbname=nx_seller_core",
@@ -110,14 +110,16 @@ describe("pgbouncer.ini limits all pools together", () => {
     { given: { maxDatabaseConnections: 20 }, application: 35 },
     { given: { sessionPoolSize: 1, otherDatabasesPoolSize: 2, reservePoolSize: 0 }, application: 23 },
   ])("to $application connections of the application with $given", ({ given, application }) => {
-    const lines = iniFile(template, { ...settings.pgbouncer, ...given }).split("\n");
+    const lines = iniFile(template, settings.images.pgbouncer, { ...settings.pgbouncer, ...given }).split("\n");
     expect(lines).toContain(`nx_seller_operator = max_user_connections=${String(application)}`);
     expect(lines).toContain("postgres = max_user_connections=5");
   });
 
   test("and resets sessions unless it is told not to", () => {
-    expect(iniFile(template, settings.pgbouncer)).toContain("server_reset_query_always = 1\n");
-    expect(iniFile(template, { ...settings.pgbouncer, resetSession: false })).toContain(
+    expect(iniFile(template, settings.images.pgbouncer, settings.pgbouncer)).toContain(
+      "server_reset_query_always = 1\n",
+    );
+    expect(iniFile(template, settings.images.pgbouncer, { ...settings.pgbouncer, resetSession: false })).toContain(
       "server_reset_query_always = 0\n",
     );
   });

@@ -1,3 +1,4 @@
+import type { Suite } from "../artifacts/debian.ts";
 import { type Image, PATH, SHELL } from "./image.ts";
 import { POSTGRESQL_EXCLUDES, postgresqlPrograms } from "./postgresql.ts";
 
@@ -45,14 +46,12 @@ export const cloudNativePgPostgresql: Image = {
 /** uid of the upstream image; the operator's pooler pods run with it. */
 const PGBOUNCER_USER = { name: "pgbouncer", uid: 998, home: "/", shell: "/bin/sh" };
 
-/** PgBouncer for the operator's poolers. */
-export const cloudNativePgPooler: Image = {
-  reference: "local.bana/debian-cnpg-pgbouncer:1.24",
-  upstream: "ghcr.io/cloudnative-pg/pgbouncer:1.24.1",
+/** The PgBouncer of a Debian release, with that release's major version of psql. */
+const poolerOf = (suite: Suite, psql: number): Pick<Image, "filesystem" | "config"> => ({
   filesystem: {
     debian: {
-      suite: "trixie",
-      packages: [...SHELL, "findutils", "pgbouncer", "postgresql-client-17"],
+      suite,
+      packages: [...SHELL, "findutils", "pgbouncer", `postgresql-client-${psql}`],
       onlyPaths: { passwd: [], procps: [], "sysvinit-utils": [], "util-linux": [] },
       excludes: POSTGRESQL_EXCLUDES,
     },
@@ -60,9 +59,26 @@ export const cloudNativePgPooler: Image = {
     links: {
       // The path that the instance manager starts.
       "/usr/bin/pgbouncer": "/usr/sbin/pgbouncer",
-      "/usr/bin/psql": "/usr/lib/postgresql/17/bin/psql",
+      "/usr/bin/psql": `/usr/lib/postgresql/${psql}/bin/psql`,
       "/usr/bin/awk": "mawk",
     },
   },
   config: { user: "998", command: ["/usr/bin/pgbouncer"], env: { PATH } },
+});
+
+/** PgBouncer for the operator's poolers. */
+export const cloudNativePgPooler: Image = {
+  reference: "local.bana/debian-cnpg-pgbouncer:1.26",
+  upstream: "ghcr.io/cloudnative-pg/pgbouncer:1.26.1",
+  ...poolerOf("forky", 18),
+};
+
+/**
+ * The pooler of layers that were started by an earlier release. Its reference cannot be an alias of the newer image,
+ * because the program configures PgBouncer for the version in the tag.
+ */
+export const olderCloudNativePgPooler: Image = {
+  reference: "local.bana/debian-cnpg-pgbouncer:1.24",
+  upstream: "ghcr.io/cloudnative-pg/pgbouncer:1.24.1",
+  ...poolerOf("trixie", 17),
 };

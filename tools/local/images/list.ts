@@ -1,5 +1,10 @@
 import { barmanCloud, barmanCloudSidecar } from "./barman-cloud.ts";
-import { cloudNativePg, cloudNativePgPooler, cloudNativePgPostgresql } from "./cloudnative-pg.ts";
+import {
+  cloudNativePg,
+  cloudNativePgPooler,
+  cloudNativePgPostgresql,
+  olderCloudNativePgPooler,
+} from "./cloudnative-pg.ts";
 import { clusterImages } from "./cluster.ts";
 import { debezium, newerDebezium } from "./debezium.ts";
 import type { Image } from "./image.ts";
@@ -31,6 +36,7 @@ export const operatorImages: readonly Image[] = [
   cloudNativePg,
   cloudNativePgPostgresql,
   cloudNativePgPooler,
+  olderCloudNativePgPooler,
   barmanCloud,
   barmanCloudSidecar,
   rclone,

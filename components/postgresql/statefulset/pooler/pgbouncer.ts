@@ -50,7 +50,7 @@ export class PgBouncer extends pulumi.ComponentResource {
       "stop.sh",
     ]);
     const tlsLines = Object.entries(transport.poolerParameters ?? {}).map(([name, value]) => `${name} = ${value}\n`);
-    const ini = iniFile(template, settings, metrics?.username, args.rolePools) + tlsLines.join("");
+    const ini = iniFile(template, image, settings, metrics?.username, args.rolePools) + tlsLines.join("");
     const files = { ...scripts, "pgbouncer.ini": ini };
     const config = configMap(pgbouncer.name, pgbouncer, files, own);
 

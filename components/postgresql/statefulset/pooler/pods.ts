@@ -1,4 +1,5 @@
 import { poolerConnections, type NodePool, type PgBouncerSettings, type RolePools } from "../../../settings/index.ts";
+import { mustIgnoreSearchPath } from "../../../settings/pgbouncer-version.ts";
 import { portName } from "../../../contract/endpoint.ts";
 import { fill } from "../../../kubernetes/config-files.ts";
 import { configFiles, inMemory, secretFiles, withFastEviction, type PodArgs } from "../../../kubernetes/pod.ts";
@@ -29,6 +30,7 @@ const ownPool = ({ defaultPoolSize, sessionPoolSize, reservePoolSize, maxClientC
  */
 export function iniFile(
   template: string,
+  image: string,
   settings: PgBouncerSettings,
   metricsUser?: string,
   rolePools?: RolePools,
@@ -59,6 +61,7 @@ export function iniFile(
     allSessions: rolePools?.allSessions ?? settings.sessionPoolSize,
     otherDatabasesPoolSize: settings.otherDatabasesPoolSize,
     resetAlways: settings.resetSession ? 1 : 0,
+    ignoredParameters: mustIgnoreSearchPath(image) ? "extra_float_digits,search_path" : "extra_float_digits",
     serverLifetime: settings.serverLifetime,
     idleTransactionTimeout: settings.idleTransactionTimeout,
     queryWaitTimeout: settings.queryWaitTimeout,

@@ -9,6 +9,7 @@ test("a cluster without operators builds nothing for them", () => {
   expect(withOperators.filter((title) => !ordinary.includes(title)).sort()).toEqual([
     "Build cloudnative-pg",
     "Build image-debian-cnpg-pgbouncer-1.24",
+    "Build image-debian-cnpg-pgbouncer-1.26",
     "Build image-debian-cnpg-postgresql-17",
     "Build image-go-cloudnative-pg-1.30.2",
     "Build image-go-plugin-barman-cloud-0.14.0",

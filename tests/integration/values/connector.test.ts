@@ -1,0 +1,27 @@
+/** The values in change events, with the real connector. The tests of a version share one worker and one database. */
+import { afterAll, afterEach, beforeAll, describe } from "@jest/globals";
+import { debezium, newerDebezium } from "../../../tools/local/images/debezium.ts";
+import { Capture } from "./capture.ts";
+import { testCaches } from "./suites/caches.ts";
+import { testHistories } from "./suites/histories.ts";
+import { testMigrations } from "./suites/migrations.ts";
+import { testNulls } from "./suites/nulls.ts";
+import { testObstacles } from "./suites/obstacles.ts";
+import { testTypes } from "./suites/types.ts";
+
+describe.each([
+  ["3.0", debezium, 26200],
+  ["3.7", newerDebezium, 26210],
+])("Debezium %s", (_, image, port) => {
+  const capture = new Capture(image, port);
+  beforeAll(() => capture.start(), 900_000);
+  afterEach(() => capture.clear());
+  afterAll(() => capture.remove());
+
+  describe("nulls:", () => testNulls(capture));
+  describe("types:", () => testTypes(capture));
+  describe("migrations:", () => testMigrations(capture));
+  describe("caches:", () => testCaches(capture));
+  describe("histories:", () => testHistories(capture));
+  describe("obstacles:", () => testObstacles(capture));
+});

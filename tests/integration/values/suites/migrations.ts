@@ -39,6 +39,12 @@ export function testMigrations(capture: Capture): void {
       plain,
       "drop table sale.orders cascade; create table sale.orders (id int primary key, price int); insert into sale.orders values (1, 6)",
     ],
+    [
+      "a key that is renamed right after the last delete",
+      "problems",
+      plain,
+      "alter table sale.orders add note text; delete from sale.orders; alter table sale.orders rename id to number",
+    ],
     ["a renamed key", "problems", plain, "alter table sale.orders rename id to number"],
   ] as const)("%s is among the %s, and the printed remedy repairs the copy", async (_, kind, before, migration) => {
     const status = async () => ({ notices: await capture.notices(), problems: await capture.problems() });

@@ -14,11 +14,12 @@ export function testNulls(capture: Capture): void {
   test.each(["none", "value", "key-and-value"])(
     "NULL stays null in changes and in every snapshot, with jsonSchemas %s",
     async (jsonSchemas) => {
-      await capture.connector.stop();
-      await capture.application.query(`
+      await capture.write(`
       create table sale.orders (id int primary key, vat numeric(5,2) default 10, source text default 'web', paid_at timestamptz default now());
       alter table sale.orders replica identity full;
       insert into sale.orders values (1, null, null, null)`);
+      await capture.connector.stop();
+      capture.emptyCopy("sale.orders");
       await capture.connector.dropPosition();
       await capture.restart({ jsonSchemas });
       for (const type of ["incremental", "blocking"]) {

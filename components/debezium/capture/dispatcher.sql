@@ -182,8 +182,8 @@ begin
     perform debezium.record_new_values(id, 'a column was filled or rewritten', computed.columns)
        from unnest(rewritten) id, (select array(select unnest(debezium.computed_columns(t)) from unnest(named) t) as columns) computed;
   end if;
-  perform debezium.check_obstacles(named || views, types);
   perform debezium.apply_rules(tables || named, named, created);
+  perform debezium.check_obstacles(named || views, types);
 end $$;
 
 -- The planner's settings make every query use the catalog's indexes, even with a plan from when the database had few tables.

@@ -136,6 +136,11 @@ export function testObstacles(capture: Capture): void {
     await expectEqualCopy();
   });
 
+  test("a shared topic is reported first, because a newer Debezium would not cure it", async () => {
+    await run(created("n int"));
+    await expect(run('create table sale."order item" (id int)')).rejects.toThrow("share a topic");
+  });
+
   test("similar names that Debezium tells apart get no warning", async () => {
     await capture.write(`create type public.method as enum ('cash'); ${withEnum};
       create table sale.ordersitem (number int primary key); create table payment.ordersitem (id int primary key);

@@ -35,7 +35,8 @@ alter role :"cdc_user" login replication bypassrls connection limit -1 valid unt
 -- While a replica is away, PostgreSQL would warn of its inactive slot at every commit, in its log and to Debezium.
 alter role :"cdc_user" set log_min_messages = error;
 alter role :"cdc_user" set client_min_messages = error;
--- Debezium parses values as text, and misreads other formats. Its driver sets DateStyle, extra_float_digits and the encoding itself.
+-- Debezium parses values as text, and misreads other formats. Its driver sets DateStyle and the encoding itself.
+alter role :"cdc_user" set extra_float_digits = 3;
 alter role :"cdc_user" set intervalstyle = postgres;
 alter role :"cdc_user" set lc_monetary = 'C';
 -- The heartbeat must see the latest commits, whatever the database's default is.

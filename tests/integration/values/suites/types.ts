@@ -72,6 +72,16 @@ export function testTypes(capture: Capture): void {
     expect(widened.filter((type) => /^(text|varchar|json|bytea|int[48]\b|date|uuid|interval)/.test(type))).toEqual([]);
   });
 
+  test("floating-point numbers keep their digits in a database that rounds its output", async () => {
+    await capture.column("alter database nx_seller_core set extra_float_digits = -10");
+    await capture.restart();
+    await capture.write(
+      "create table sale.sums (id int primary key, total float8); insert into sale.sums values (1, 0.1::float8 + 0.2)",
+    );
+    await capture.column("alter database nx_seller_core reset extra_float_digits");
+    expect(capture.copyOf("sale.sums")).toEqual([{ id: 1, total: 0.1 + 0.2 }]);
+  });
+
   test("a required array or vector survives updates, also in a partition", async () => {
     const numbers = "array(select round(sin(n)::numeric, 4) from generate_series(1, 1536) n)";
     await capture.write(`create table sale.plain (id int primary key, n int, value real[] not null);

@@ -16,7 +16,6 @@ export interface Stack {
   readonly hasOldDebezium: boolean;
 }
 
-const restarted = "Debezium restarted during a blocking snapshot";
 const ofDebezium = ["--namespace=nx-search", "--selector=app.kubernetes.io/name=debezium"];
 
 async function workers(): Promise<Named[]> {
@@ -80,9 +79,9 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
   }
 
   /** `status` names the table, and its remedy works as printed. */
-  async function expectGap(cause: string | RegExp): Promise<void> {
+  async function expectGap(cause: string): Promise<void> {
     const gaps = (await settled()).split("\n").filter((line) => line.startsWith("at "));
-    expect(gaps).toContainEqual(expect.stringMatching(cause));
+    expect(gaps).toContainEqual(expect.stringContaining(cause));
     const { code, stdout } = await tryLaunch(["status"]);
     expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringContaining(large) as string });
     expect(await sql("set role pg_monitor; select debezium.open_gaps() > 0")).toBe("t");
@@ -136,7 +135,8 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     "a dropped position sends all": () => halfway(() => changeOffsets("DELETE")),
   };
 
-  const blocking = hasOldDebezium ? restarted : undefined;
+  // Version 3.0 has stored the offset of a snapshot by then, and takes it for that of an interrupted first snapshot.
+  const blocking = hasOldDebezium ? "or that of an interrupted snapshot" : undefined;
   /** The last member is the cause that `status` names. Without one, no person is needed. */
   const cases: readonly (readonly [keyof typeof ways, keyof typeof interruptions, string?])[] = [
     ["a call sends tables", "the pod is deleted"],
@@ -239,6 +239,6 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     await openGate();
     const logs = ["logs", ...ofDebezium, "--previous", "--tail=50"];
     await eventually(async () => expect(await kubectl(logs)).toContain("a blocking snapshot did not begin"), deadline);
-    await expectGap(restarted);
+    await expectGap("restarted during a blocking snapshot");
   });
 }

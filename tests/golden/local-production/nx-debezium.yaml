@@ -77,6 +77,8 @@ ConfigMap nx-search/nx-debezium:
       listeners=http://0.0.0.0:8083
       rest.advertised.host.name=${env:POD_IP}
       plugin.path=/kafka/connect
+      # Plugins are found by their manifests. By default every start would scan all classes of the image's dozen connectors.
+      plugin.discovery=service_load
       # Shorter than the pod's grace period, so that the task can commit its offsets.
       task.shutdown.graceful.timeout.ms=20000
     other: |
@@ -156,6 +158,8 @@ ConfigMap nx-search/nx-debezium:
       listeners=http://0.0.0.0:8083
       rest.advertised.host.name=${env:POD_IP}
       plugin.path=/kafka/connect
+      # Plugins are found by their manifests. By default every start would scan all classes of the image's dozen connectors.
+      plugin.discovery=service_load
       # Shorter than the pod's grace period, so that the task can commit its offsets.
       task.shutdown.graceful.timeout.ms=20000
   data.connector.json:
@@ -189,6 +193,21 @@ ConfigMap nx-search/nx-debezium:
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
         "decimal.handling.mode": "string",
+        "value.converter": "org.apache.kafka.connect.json.JsonConverter",
+        "value.converter.schemas.enable": "false",
+        "value.converter.replace.null.with.default": "false",
+        "transforms": "mark,fill",
+        "transforms.mark.type": "org.apache.kafka.connect.transforms.InsertHeader",
+        "transforms.mark.header": "nulls",
+        "transforms.mark.value.literal": "kept",
+        "transforms.mark.predicate": "tombstone",
+        "transforms.mark.negate": "true",
+        "transforms.fill.type": "io.debezium.transforms.HeaderToValue",
+        "transforms.fill.headers": "nulls",
+        "transforms.fill.fields": "source.nulls",
+        "transforms.fill.operation": "move",
+        "predicates": "tombstone",
+        "predicates.tombstone.type": "org.apache.kafka.connect.transforms.predicates.RecordIsTombstone",
         "interval.handling.mode": "string",
         "max.queue.size.in.bytes": "33554432",
         "max.queue.size": "8192",
@@ -228,6 +247,21 @@ ConfigMap nx-search/nx-debezium:
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
         "decimal.handling.mode": "string",
+        "value.converter": "org.apache.kafka.connect.json.JsonConverter",
+        "value.converter.schemas.enable": "false",
+        "value.converter.replace.null.with.default": "false",
+        "transforms": "mark,fill",
+        "transforms.mark.type": "org.apache.kafka.connect.transforms.InsertHeader",
+        "transforms.mark.header": "nulls",
+        "transforms.mark.value.literal": "kept",
+        "transforms.mark.predicate": "tombstone",
+        "transforms.mark.negate": "true",
+        "transforms.fill.type": "io.debezium.transforms.HeaderToValue",
+        "transforms.fill.headers": "nulls",
+        "transforms.fill.fields": "source.nulls",
+        "transforms.fill.operation": "move",
+        "predicates": "tombstone",
+        "predicates.tombstone.type": "org.apache.kafka.connect.transforms.predicates.RecordIsTombstone",
         "interval.handling.mode": "string",
         "max.queue.size.in.bytes": "31876710",
         "max.queue.size": "8192",
@@ -239,8 +273,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: 3a16b0e0c7ecc6bfd48c814970a7b5a6d1effd36151953c8675a9df1550baa62
-    other: 712b0eb59c4efafe82b543aa7f63650efa3cc0a3219deeb77cabfa980920a995
+    production: 2799d89a1b4a4397fd92e9492339b3bd5ff03944173bf81a06855ed695da94da
+    other: 03e784de0a57203127df8d319b7d3239321f19cdc388981df5d9d5dd1c5a2742
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m
@@ -268,8 +302,8 @@ Job nx-persistent/nx-postgresql-cdc-init:
       node.kubernetes.io/pool: default
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    production: d5ef4ce1c106e1fb5956775174e81f6b54aae3c0f8eb66af991b5be7365e6496
-    other: 4582239f7f4857b20ca692a084c2b35c79a11479fecadaa4fcee03f1e9d63410
+    production: df459b105a054d51c9692f627c43b8e2172ddbfb1e2a18d45758a30692339dac
+    other: 299f16b4ecea284e415d3496810f361d04ebaac9161b1bdb62be9e05c3c8f591
   spec.template.spec.containers[register].image:
     production: quay.io/debezium/connect:3.7.1.Final
     other: local.bana/maven-debezium-connect:3.7.1

@@ -137,8 +137,8 @@ ObjectStore nx-persistent/nx-postgresql:
     other: 64Mi
 Pooler nx-persistent/nx-postgresql-pooler:
   spec.pgbouncer.image:
-    production: ghcr.io/cloudnative-pg/pgbouncer:1.25.2
-    other: local.bana/debian-cnpg-pgbouncer:1.24
+    production: ghcr.io/cloudnative-pg/pgbouncer:1.26.1
+    other: local.bana/debian-cnpg-pgbouncer:1.26
   spec.template.spec.containers[pgbouncer].resources.limits.cpu:
     production: 500m
     other: "1"
@@ -156,8 +156,8 @@ Pooler nx-persistent/nx-postgresql-pooler:
       node.kubernetes.io/pool: stateful
 Pooler nx-persistent/nx-postgresql-pooler-session:
   spec.pgbouncer.image:
-    production: ghcr.io/cloudnative-pg/pgbouncer:1.25.2
-    other: local.bana/debian-cnpg-pgbouncer:1.24
+    production: ghcr.io/cloudnative-pg/pgbouncer:1.26.1
+    other: local.bana/debian-cnpg-pgbouncer:1.26
   spec.template.spec.containers[pgbouncer].resources.limits.cpu:
     production: 500m
     other: "1"

@@ -30,6 +30,21 @@ ConfigMap nx-search/nx-debezium:
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
         "decimal.handling.mode": "string",
+        "value.converter": "org.apache.kafka.connect.json.JsonConverter",
+        "value.converter.schemas.enable": "false",
+        "value.converter.replace.null.with.default": "false",
+        "transforms": "mark,fill",
+        "transforms.mark.type": "org.apache.kafka.connect.transforms.InsertHeader",
+        "transforms.mark.header": "nulls",
+        "transforms.mark.value.literal": "kept",
+        "transforms.mark.predicate": "tombstone",
+        "transforms.mark.negate": "true",
+        "transforms.fill.type": "io.debezium.transforms.HeaderToValue",
+        "transforms.fill.headers": "nulls",
+        "transforms.fill.fields": "source.nulls",
+        "transforms.fill.operation": "move",
+        "predicates": "tombstone",
+        "predicates.tombstone.type": "org.apache.kafka.connect.transforms.predicates.RecordIsTombstone",
         "interval.handling.mode": "string",
         "max.queue.size.in.bytes": "33554432",
         "max.queue.size": "8192",
@@ -69,6 +84,21 @@ ConfigMap nx-search/nx-debezium:
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
         "decimal.handling.mode": "string",
+        "value.converter": "org.apache.kafka.connect.json.JsonConverter",
+        "value.converter.schemas.enable": "false",
+        "value.converter.replace.null.with.default": "false",
+        "transforms": "mark,fill",
+        "transforms.mark.type": "org.apache.kafka.connect.transforms.InsertHeader",
+        "transforms.mark.header": "nulls",
+        "transforms.mark.value.literal": "kept",
+        "transforms.mark.predicate": "tombstone",
+        "transforms.mark.negate": "true",
+        "transforms.fill.type": "io.debezium.transforms.HeaderToValue",
+        "transforms.fill.headers": "nulls",
+        "transforms.fill.fields": "source.nulls",
+        "transforms.fill.operation": "move",
+        "predicates": "tombstone",
+        "predicates.tombstone.type": "org.apache.kafka.connect.transforms.predicates.RecordIsTombstone",
         "interval.handling.mode": "string",
         "max.queue.size.in.bytes": "31876710",
         "max.queue.size": "8192",
@@ -106,8 +136,8 @@ Job nx-persistent/nx-postgresql-cdc-init:
       node.kubernetes.io/pool: default
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    staging: d5ef4ce1c106e1fb5956775174e81f6b54aae3c0f8eb66af991b5be7365e6496
-    other: 4582239f7f4857b20ca692a084c2b35c79a11479fecadaa4fcee03f1e9d63410
+    staging: df459b105a054d51c9692f627c43b8e2172ddbfb1e2a18d45758a30692339dac
+    other: 299f16b4ecea284e415d3496810f361d04ebaac9161b1bdb62be9e05c3c8f591
   spec.template.spec.containers[register].image:
     staging: debezium/connect:3.0.0.Final
     other: local.bana/maven-debezium-connect:3.0

@@ -77,6 +77,8 @@ ConfigMap nx-search/nx-debezium:
       listeners=http://0.0.0.0:8083
       rest.advertised.host.name=${env:POD_IP}
       plugin.path=/kafka/connect
+      # Plugins are found by their manifests. By default every start would scan all classes of the image's dozen connectors.
+      plugin.discovery=service_load
       # Shorter than the pod's grace period, so that the task can commit its offsets.
       task.shutdown.graceful.timeout.ms=20000
     other: |
@@ -156,6 +158,8 @@ ConfigMap nx-search/nx-debezium:
       listeners=http://0.0.0.0:8083
       rest.advertised.host.name=${env:POD_IP}
       plugin.path=/kafka/connect
+      # Plugins are found by their manifests. By default every start would scan all classes of the image's dozen connectors.
+      plugin.discovery=service_load
       # Shorter than the pod's grace period, so that the task can commit its offsets.
       task.shutdown.graceful.timeout.ms=20000
       ssl.truststore.location=/tls/ca.crt
@@ -197,6 +201,21 @@ ConfigMap nx-search/nx-debezium:
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
         "decimal.handling.mode": "string",
+        "value.converter": "org.apache.kafka.connect.json.JsonConverter",
+        "value.converter.schemas.enable": "false",
+        "value.converter.replace.null.with.default": "false",
+        "transforms": "mark,fill",
+        "transforms.mark.type": "org.apache.kafka.connect.transforms.InsertHeader",
+        "transforms.mark.header": "nulls",
+        "transforms.mark.value.literal": "kept",
+        "transforms.mark.predicate": "tombstone",
+        "transforms.mark.negate": "true",
+        "transforms.fill.type": "io.debezium.transforms.HeaderToValue",
+        "transforms.fill.headers": "nulls",
+        "transforms.fill.fields": "source.nulls",
+        "transforms.fill.operation": "move",
+        "predicates": "tombstone",
+        "predicates.tombstone.type": "org.apache.kafka.connect.transforms.predicates.RecordIsTombstone",
         "interval.handling.mode": "string",
         "max.queue.size.in.bytes": "33554432",
         "max.queue.size": "8192",
@@ -236,6 +255,21 @@ ConfigMap nx-search/nx-debezium:
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
         "decimal.handling.mode": "string",
+        "value.converter": "org.apache.kafka.connect.json.JsonConverter",
+        "value.converter.schemas.enable": "false",
+        "value.converter.replace.null.with.default": "false",
+        "transforms": "mark,fill",
+        "transforms.mark.type": "org.apache.kafka.connect.transforms.InsertHeader",
+        "transforms.mark.header": "nulls",
+        "transforms.mark.value.literal": "kept",
+        "transforms.mark.predicate": "tombstone",
+        "transforms.mark.negate": "true",
+        "transforms.fill.type": "io.debezium.transforms.HeaderToValue",
+        "transforms.fill.headers": "nulls",
+        "transforms.fill.fields": "source.nulls",
+        "transforms.fill.operation": "move",
+        "predicates": "tombstone",
+        "predicates.tombstone.type": "org.apache.kafka.connect.transforms.predicates.RecordIsTombstone",
         "interval.handling.mode": "string",
         "max.queue.size.in.bytes": "33554432",
         "max.queue.size": "8192",
@@ -250,8 +284,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production-clients: 3a16b0e0c7ecc6bfd48c814970a7b5a6d1effd36151953c8675a9df1550baa62
-    other: 7bfe0d6c097fb142ab06d4ffbdaaf53768bdab31f426b5d0980ad04d6e8500e3
+    production-clients: 2799d89a1b4a4397fd92e9492339b3bd5ff03944173bf81a06855ed695da94da
+    other: 8bead2f1037be0098c19dc931750f180d4946361cda5980c00cb03dc50c53dcb
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls
@@ -264,8 +298,8 @@ Deployment nx-search/nx-debezium:
       name: tls
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    production-clients: d5ef4ce1c106e1fb5956775174e81f6b54aae3c0f8eb66af991b5be7365e6496
-    other: e3e3e85486d94e355ea3e4b740cc0790e79879a74e6f6f81a709a91b25d72ff7
+    production-clients: df459b105a054d51c9692f627c43b8e2172ddbfb1e2a18d45758a30692339dac
+    other: 967e400a1e5a007fe2b929362f5e4fe1444604748d66b8fcd0c8600e739b4e0d
 Secret nx-search/nx-debezium-postgresql-secret:
   stringData.secret.sslmode:
     production-clients: prefer

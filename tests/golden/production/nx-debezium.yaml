@@ -77,6 +77,8 @@ ConfigMap nx-search/nx-debezium:
       listeners=http://0.0.0.0:8083
       rest.advertised.host.name=${env:POD_IP}
       plugin.path=/kafka/connect
+      # Plugins are found by their manifests. By default every start would scan all classes of the image's dozen connectors.
+      plugin.discovery=service_load
       # Shorter than the pod's grace period, so that the task can commit its offsets.
       task.shutdown.graceful.timeout.ms=20000
     other: |
@@ -156,6 +158,8 @@ ConfigMap nx-search/nx-debezium:
       listeners=http://0.0.0.0:8083
       rest.advertised.host.name=${env:POD_IP}
       plugin.path=/kafka/connect
+      # Plugins are found by their manifests. By default every start would scan all classes of the image's dozen connectors.
+      plugin.discovery=service_load
       # Shorter than the pod's grace period, so that the task can commit its offsets.
       task.shutdown.graceful.timeout.ms=20000
 Deployment nx-search/nx-debezium:
@@ -163,8 +167,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: 712b0eb59c4efafe82b543aa7f63650efa3cc0a3219deeb77cabfa980920a995
-    other: 3a16b0e0c7ecc6bfd48c814970a7b5a6d1effd36151953c8675a9df1550baa62
+    staging: 03e784de0a57203127df8d319b7d3239321f19cdc388981df5d9d5dd1c5a2742
+    other: 2799d89a1b4a4397fd92e9492339b3bd5ff03944173bf81a06855ed695da94da
   spec.template.spec.containers[debezium].image:
     staging: debezium/connect:3.0.0.Final
     other: quay.io/debezium/connect:3.7.1.Final
@@ -172,6 +176,9 @@ Job nx-persistent/nx-postgresql-cdc-init:
   spec.template.metadata.annotations.checksum/primary-server:
     staging: nx-postgresql-primary
     other: nx-postgresql
+  spec.template.spec.containers[cdc-init].env[DEBEZIUM_VERSION].value:
+    staging: "3.0"
+    other: "3.7"
 Job nx-search/nx-debezium-init:
   spec.template.spec.containers[register].image:
     staging: debezium/connect:3.0.0.Final

@@ -164,7 +164,7 @@ ConfigMap nx-persistent/nx-postgresql-archive (not in staging):
   apiVersion: v1
   data:
     archive.py: components/postgresql/cloudnative-pg/archive/archive.py 1ae3e529d0da
-    check_recovery.py: components/postgresql/cloudnative-pg/archive/check_recovery.py 7db85c8d4d4f
+    check_recovery.py: components/postgresql/cloudnative-pg/archive/check_recovery.py 2e14fb20f30c
     download.py: components/postgresql/cloudnative-pg/archive/download.py b1722f062f85
     replay.sh: components/postgresql/cloudnative-pg/archive/replay.sh 2d362a5b0d6e
     virtual-hosted.ini: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
@@ -178,9 +178,11 @@ ConfigMap nx-persistent/nx-postgresql-archive (not in staging):
 ConfigMap nx-persistent/nx-postgresql-init (not in staging):
   apiVersion: v1
   data:
-    init.sql: components/postgresql/cloudnative-pg/init.sql e761022aab8c
-    ownership.sql: components/postgresql/ownership.sql 8e4306bdda7d
-    sql-job.sh: components/store/sql-job.sh e57df7f29995
+    blockers.sql: components/store/blockers.sql fc7dcf6dff12
+    init.sql: components/postgresql/cloudnative-pg/init.sql 23e283066af8
+    locks.sql: components/store/locks.sql f2e0733c5413
+    ownership.sql: components/postgresql/ownership.sql abbcda0ba00d
+    sql-job.sh: components/store/sql-job.sh ccbfe052550c
     unlogged.sql: components/store/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
@@ -209,7 +211,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.init-replica.sh:
     staging: components/postgresql/statefulset/init-replica.sh fbf8f7026ba2
   data.ownership.sql:
-    staging: components/postgresql/ownership.sql 8e4306bdda7d
+    staging: components/postgresql/ownership.sql abbcda0ba00d
   data.pg_hba.conf:
     staging: components/postgresql/statefulset/pg_hba.conf b62233d4fa9e
   data.prepare-replica.sh:
@@ -667,7 +669,7 @@ Job nx-persistent/nx-postgresql-init (not in staging):
       metadata:
         annotations:
           checksum/app: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
-          checksum/files: 9d7fb24e16d7e2ec2b89c16affe16164c1982431b7c64ff128209f73ea6e4971
+          checksum/files: 9feab3b5d8365ec334ae01bbf1871b58108c89c85bc36d1bf3060bf99b0d68d4
           checksum/primary-server: nx-postgresql
           checksum/superuser: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
         labels:
@@ -961,11 +963,12 @@ Pooler nx-persistent/nx-postgresql-pooler (not in staging):
       type: RollingUpdate
     instances: 2
     pgbouncer:
-      image: ghcr.io/cloudnative-pg/pgbouncer:1.25.2
+      image: ghcr.io/cloudnative-pg/pgbouncer:1.26.1
       parameters:
         default_pool_size: "20"
         dns_max_ttl: "5"
         idle_transaction_timeout: "30"
+        ignore_startup_parameters: search_path
         log_connections: "0"
         log_disconnections: "0"
         max_client_conn: "200"
@@ -1082,11 +1085,12 @@ Pooler nx-persistent/nx-postgresql-pooler-session (not in staging):
       type: RollingUpdate
     instances: 2
     pgbouncer:
-      image: ghcr.io/cloudnative-pg/pgbouncer:1.25.2
+      image: ghcr.io/cloudnative-pg/pgbouncer:1.26.1
       parameters:
         default_pool_size: "10"
         dns_max_ttl: "5"
         idle_transaction_timeout: "30"
+        ignore_startup_parameters: search_path
         log_connections: "0"
         log_disconnections: "0"
         max_client_conn: "200"

@@ -77,6 +77,8 @@ ConfigMap nx-search/nx-debezium:
       listeners=http://0.0.0.0:8083
       rest.advertised.host.name=${env:POD_IP}
       plugin.path=/kafka/connect
+      # Plugins are found by their manifests. By default every start would scan all classes of the image's dozen connectors.
+      plugin.discovery=service_load
       # Shorter than the pod's grace period, so that the task can commit its offsets.
       task.shutdown.graceful.timeout.ms=20000
     other: |
@@ -156,6 +158,8 @@ ConfigMap nx-search/nx-debezium:
       listeners=http://0.0.0.0:8083
       rest.advertised.host.name=${env:POD_IP}
       plugin.path=/kafka/connect
+      # Plugins are found by their manifests. By default every start would scan all classes of the image's dozen connectors.
+      plugin.discovery=service_load
       # Shorter than the pod's grace period, so that the task can commit its offsets.
       task.shutdown.graceful.timeout.ms=20000
       ssl.truststore.location=/tls/ca.crt
@@ -197,6 +201,21 @@ ConfigMap nx-search/nx-debezium:
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
         "decimal.handling.mode": "string",
+        "value.converter": "org.apache.kafka.connect.json.JsonConverter",
+        "value.converter.schemas.enable": "false",
+        "value.converter.replace.null.with.default": "false",
+        "transforms": "mark,fill",
+        "transforms.mark.type": "org.apache.kafka.connect.transforms.InsertHeader",
+        "transforms.mark.header": "nulls",
+        "transforms.mark.value.literal": "kept",
+        "transforms.mark.predicate": "tombstone",
+        "transforms.mark.negate": "true",
+        "transforms.fill.type": "io.debezium.transforms.HeaderToValue",
+        "transforms.fill.headers": "nulls",
+        "transforms.fill.fields": "source.nulls",
+        "transforms.fill.operation": "move",
+        "predicates": "tombstone",
+        "predicates.tombstone.type": "org.apache.kafka.connect.transforms.predicates.RecordIsTombstone",
         "interval.handling.mode": "string",
         "max.queue.size.in.bytes": "33554432",
         "max.queue.size": "8192",
@@ -236,6 +255,21 @@ ConfigMap nx-search/nx-debezium:
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
         "decimal.handling.mode": "string",
+        "value.converter": "org.apache.kafka.connect.json.JsonConverter",
+        "value.converter.schemas.enable": "false",
+        "value.converter.replace.null.with.default": "false",
+        "transforms": "mark,fill",
+        "transforms.mark.type": "org.apache.kafka.connect.transforms.InsertHeader",
+        "transforms.mark.header": "nulls",
+        "transforms.mark.value.literal": "kept",
+        "transforms.mark.predicate": "tombstone",
+        "transforms.mark.negate": "true",
+        "transforms.fill.type": "io.debezium.transforms.HeaderToValue",
+        "transforms.fill.headers": "nulls",
+        "transforms.fill.fields": "source.nulls",
+        "transforms.fill.operation": "move",
+        "predicates": "tombstone",
+        "predicates.tombstone.type": "org.apache.kafka.connect.transforms.predicates.RecordIsTombstone",
         "interval.handling.mode": "string",
         "max.queue.size.in.bytes": "33554432",
         "max.queue.size": "8192",
@@ -250,8 +284,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    staging: 712b0eb59c4efafe82b543aa7f63650efa3cc0a3219deeb77cabfa980920a995
-    other: c93a6dbbdd578eaccb60f943bfc96e61f3647e4b8a0a9d405e45a65a0bc8390a
+    staging: 03e784de0a57203127df8d319b7d3239321f19cdc388981df5d9d5dd1c5a2742
+    other: f74112083c5a7cc6f61f5a0ce562e501e3ac537ea49d1e2324b79f7c3e85a1f0
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls
@@ -264,8 +298,8 @@ Deployment nx-search/nx-debezium:
       name: tls
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    staging: d5ef4ce1c106e1fb5956775174e81f6b54aae3c0f8eb66af991b5be7365e6496
-    other: e3e3e85486d94e355ea3e4b740cc0790e79879a74e6f6f81a709a91b25d72ff7
+    staging: df459b105a054d51c9692f627c43b8e2172ddbfb1e2a18d45758a30692339dac
+    other: 967e400a1e5a007fe2b929362f5e4fe1444604748d66b8fcd0c8600e739b4e0d
 Secret nx-search/nx-debezium-postgresql-secret:
   stringData.secret.sslmode:
     staging: prefer

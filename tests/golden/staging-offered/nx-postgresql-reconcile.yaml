@@ -1,8 +1,10 @@
 ConfigMap nx-persistent/nx-postgresql-logins (not in staging):
   apiVersion: v1
   data:
+    blockers.sql: components/store/blockers.sql fc7dcf6dff12
+    locks.sql: components/store/locks.sql f2e0733c5413
     logins.sql: components/postgresql/reconcile/logins.sql 51097836dbe7
-    sql-job.sh: components/store/sql-job.sh e57df7f29995
+    sql-job.sh: components/store/sql-job.sh ccbfe052550c
     unlogged.sql: components/store/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
@@ -14,12 +16,16 @@ ConfigMap nx-persistent/nx-postgresql-logins (not in staging):
 ConfigMap nx-persistent/nx-postgresql-reconcile (not in staging):
   apiVersion: v1
   data:
-    clients.sql: components/postgresql/reconcile/clients.sql 11f79ecc8ff2
-    extensions.sql: components/postgresql/reconcile/extensions.sql 21ebd063496c
+    blockers.sql: components/store/blockers.sql fc7dcf6dff12
+    changes.sql: components/postgresql/reconcile/changes.sql d023e8bb030a
+    clients.sql: components/postgresql/reconcile/clients.sql 46a74373c782
+    extensions.sql: components/postgresql/reconcile/extensions.sql 3015635c3a1e
+    locks.sql: components/store/locks.sql f2e0733c5413
     logins.sql: components/postgresql/reconcile/logins.sql 51097836dbe7
-    reconcile.sql: components/postgresql/reconcile/reconcile.sql 0b098b31ba26
-    rights.sql: components/postgresql/reconcile/rights.sql 06e628cce8d3
-    sql-job.sh: components/store/sql-job.sh e57df7f29995
+    migrations.sql: components/postgresql/reconcile/migrations.sql 3ee4f56f756a
+    reconcile.sql: components/postgresql/reconcile/reconcile.sql c50c13438f9b
+    rights.sql: components/postgresql/reconcile/rights.sql cf1e05c7e8ff
+    sql-job.sh: components/store/sql-job.sh ccbfe052550c
     timeouts.sql: components/postgresql/reconcile/timeouts.sql 01e5283977e0
     unlogged.sql: components/store/unlogged.sql 1588ac12f497
   kind: ConfigMap
@@ -46,7 +52,7 @@ Job nx-persistent/nx-postgresql-logins (not in staging):
       metadata:
         annotations:
           checksum/client-reports: 9b95e697494834fcb3c35c1c5a0f912a8bdd2b0971aeb5c7d62b94c0f5ceaffa
-          checksum/files: c4ef0992fc2dba1912363e87ca73c33ec6b159c596751b20cb71d03d926426eb
+          checksum/files: a5e027d1bdcd074749a3984176a931623eab4203822bf13bdbb0c03cd8fec7f4
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -140,7 +146,7 @@ Job nx-persistent/nx-postgresql-reconcile (not in staging):
       metadata:
         annotations:
           checksum/client-reports: 9b95e697494834fcb3c35c1c5a0f912a8bdd2b0971aeb5c7d62b94c0f5ceaffa
-          checksum/files: aba4e8d0949d9764818cf6fc1ecfe73d64d2c5be4d6a95f250a88b7b0effdcde
+          checksum/files: 2df2c5c7c88aa5f3f0659e9fde36a375523e1b787a5c8350db2e92b06ba46245
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -149,8 +149,10 @@ ConfigMap nx-persistent/nx-postgresql-metrics (not in staging):
 ConfigMap nx-persistent/nx-postgresql-metrics-init (not in staging):
   apiVersion: v1
   data:
+    blockers.sql: components/store/blockers.sql fc7dcf6dff12
+    locks.sql: components/store/locks.sql f2e0733c5413
     role.sql: components/postgresql/statefulset/exporters/role.sql 30dbdcb7617a
-    sql-job.sh: components/store/sql-job.sh e57df7f29995
+    sql-job.sh: components/store/sql-job.sh ccbfe052550c
     unlogged.sql: components/store/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
@@ -439,7 +441,7 @@ Job nx-persistent/nx-postgresql-metrics-init (not in staging):
     template:
       metadata:
         annotations:
-          checksum/files: 3f7743e506d5fdf87bf31620dbdec4a3ba9a4d54ae4f31233ac95fc4b2eb079c
+          checksum/files: 6a699d329ca9e69f2143b7a23f59561239696a7de7d010eedda9f69b1746c690
           checksum/login: 795f13c794cf676227589409e0e552dc97a805eaac12ccc0198d39fc908508b9
           checksum/primary-server: nx-postgresql-primary
         labels:
@@ -545,8 +547,8 @@ Secret nx-persistent/nx-postgresql-metrics-secret (not in staging):
   type: Opaque
 StatefulSet nx-persistent/nx-postgresql-primary:
   spec.template.metadata.annotations.checksum/files:
-    staging: 145eb526984d10f9fb2eb3db1ec5af71213e31e621b12bfb350b0cf0d2d6452e
-    other: c1b39a3121f607aba557ca595a8a828dea796ec595abc74f7845c7b42852739b
+    staging: b18d0584fa61d50469f2a9cfe683f86454a34e7ad26f87c26ac8c0865bbe75ea
+    other: b2fc828ef1593bc69b8d654200fb81782aa5a326ed964ae8257b1dd7ed636cc3
   spec.template.metadata.annotations.bana.data/tls-mode:
     other: offered
   spec.template.metadata.annotations.checksum/tls:

@@ -1,11 +1,14 @@
 ConfigMap nx-persistent/nx-postgresql-search-init (not in staging):
   apiVersion: v1
   data:
-    describe.sql: components/search/database/describe.sql 0bb51b3eab6f
+    blockers.sql: components/store/blockers.sql fc7dcf6dff12
+    describe.sql: components/search/database/describe.sql 2922c7663a5d
     functions.sql: components/search/database/functions.sql 911a4d7ad824
+    locks.sql: components/store/locks.sql f2e0733c5413
     reading.sql: components/search/database/reading.sql 88548a10d00e
-    search.sql: components/search/database/search.sql b7fd3fd2f791
-    sql-job.sh: components/store/sql-job.sh e57df7f29995
+    rights.sql: components/search/database/rights.sql 6ab5f0a59fd8
+    search.sql: components/search/database/search.sql 671d137b983a
+    sql-job.sh: components/store/sql-job.sh ccbfe052550c
     unlogged.sql: components/store/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
@@ -347,7 +350,7 @@ Job nx-persistent/nx-postgresql-search-init (not in staging):
     template:
       metadata:
         annotations:
-          checksum/files: 02b1d7dc583b35c851f0db7f8668354ea1bfd15bcf860d1acef97bc7f7b017d7
+          checksum/files: 01f33a6b4698247c9e2a3bead5c07ee6f49ee095a9a3a65e9ad4d46eed3ae10f
           checksum/primary-server: nx-postgresql-primary
           checksum/search-user: d4cc7afc6439d728f866fa534342bc51e21cb8510e0b0eb61d5aef7b9b9cae19
         labels:

@@ -1,24 +1,40 @@
 ConfigMap nx-persistent/nx-postgresql-cdc-init:
   apiVersion: v1
   data:
-    cdc.sql: components/debezium/capture/cdc.sql 1c3f0ba4c6fd
-    declaration.sql: components/debezium/capture/declaration.sql 2df18668b0b0
-    follow.sql: components/debezium/capture/follow.sql 99d05d1603d9
-    freshness.sql: components/debezium/capture/freshness.sql 88c5534ebddf
-    gaps.sql: components/debezium/capture/gaps.sql bc0752758e7c
-    heartbeat.sql: components/debezium/capture/heartbeat.sql 6877f151d3cb
-    joined-tables.sql: components/debezium/capture/joined-tables.sql 10e273dae97c
-    lost-worker.sql: components/debezium/capture/lost-worker.sql 4a7d99aa41ee
-    partitions.sql: components/debezium/capture/partitions.sql 3e689991420b
-    problems.sql: components/debezium/capture/problems.sql b96f4616dc07
-    replica-identity.sql: components/debezium/capture/replica-identity.sql 0a05987a74fc
-    requests.sql: components/debezium/capture/requests.sql 56630a715d30
-    returned-schemas.sql: components/debezium/capture/returned-schemas.sql 6246385c92f4
-    signals.sql: components/debezium/capture/signals.sql c17ed9500ec8
-    sql-job.sh: components/store/sql-job.sh e57df7f29995
+    blockers.sql: components/store/blockers.sql fc7dcf6dff12
+    catalog.sql: components/debezium/capture/catalog.sql 660d0d42c848
+    cdc.sql: components/debezium/capture/cdc.sql 6428acfc61cd
+    connector-caches.sql: components/debezium/capture/connector-caches.sql 562269ebf3cf
+    declaration.sql: components/debezium/capture/declaration.sql 0c732253d99c
+    dispatcher.sql: components/debezium/capture/dispatcher.sql cbeeecf0c6d1
+    existing-tables.sql: components/debezium/capture/existing-tables.sql e26f0a2c9aaf
+    follow.sql: components/debezium/capture/follow.sql c9cd320defa7
+    freshness.sql: components/debezium/capture/freshness.sql ff7edd7854bb
+    gaps.sql: components/debezium/capture/gaps.sql 03fa640ac18a
+    heartbeat.sql: components/debezium/capture/heartbeat.sql 9d123049c67b
+    known-tables.sql: components/debezium/capture/known-tables.sql 9c425431f4a1
+    limits.sql: components/debezium/capture/limits.sql 4b0bc3ff0653
+    locks.sql: components/store/locks.sql f2e0733c5413
+    lost-worker.sql: components/debezium/capture/lost-worker.sql a93aaa40576f
+    messages.sql: components/debezium/capture/messages.sql 4116e672edda
+    notices.sql: components/debezium/capture/notices.sql 35cfd9a75a59
+    obstacles.sql: components/debezium/capture/obstacles.sql 3d557fb273fd
+    problems.sql: components/debezium/capture/problems.sql 64a2d0aaaf06
+    publication.sql: components/debezium/capture/publication.sql 6356f40621f9
+    read-rights.sql: components/debezium/capture/read-rights.sql b838d211c007
+    replica-identity.sql: components/debezium/capture/replica-identity.sql 8584bbde62af
+    requests.sql: components/debezium/capture/requests.sql ee47c6885079
+    returned-schemas.sql: components/debezium/capture/returned-schemas.sql ec1b2c2af32e
+    shape.sql: components/debezium/capture/shape.sql eae3dbdf1bad
+    signals.sql: components/debezium/capture/signals.sql e04ba9b6fc0d
+    sql-job.sh: components/store/sql-job.sh ccbfe052550c
     stale-slot.sql: components/debezium/capture/stale-slot.sql 188d0c8e31c5
-    topic-names.sql: components/debezium/capture/topic-names.sql a89c37134355
+    statement-text.sql: components/debezium/capture/statement-text.sql d9a35f6f5665
+    topic-names.sql: components/debezium/capture/topic-names.sql cb5cef2e4a8c
+    types.sql: components/debezium/capture/types.sql da3940fa956b
     unlogged.sql: components/store/unlogged.sql 1588ac12f497
+    upgrade-state.sql: components/debezium/capture/upgrade-state.sql aa52f462f758
+    upgrade-tables.sql: components/debezium/capture/upgrade-tables.sql 3e839d5c1d0a
   kind: ConfigMap
   metadata:
     labels:
@@ -107,6 +123,8 @@ ConfigMap nx-search/nx-debezium:
       listeners=http://0.0.0.0:8083
       rest.advertised.host.name=${env:POD_IP}
       plugin.path=/kafka/connect
+      # Plugins are found by their manifests. By default every start would scan all classes of the image's dozen connectors.
+      plugin.discovery=service_load
       # Shorter than the pod's grace period, so that the task can commit its offsets.
       task.shutdown.graceful.timeout.ms=20000
     connector.json: |
@@ -139,6 +157,21 @@ ConfigMap nx-search/nx-debezium:
         "tombstones.on.delete": "true",
         "skipped.operations": "none",
         "decimal.handling.mode": "string",
+        "value.converter": "org.apache.kafka.connect.json.JsonConverter",
+        "value.converter.schemas.enable": "false",
+        "value.converter.replace.null.with.default": "false",
+        "transforms": "mark,fill",
+        "transforms.mark.type": "org.apache.kafka.connect.transforms.InsertHeader",
+        "transforms.mark.header": "nulls",
+        "transforms.mark.value.literal": "kept",
+        "transforms.mark.predicate": "tombstone",
+        "transforms.mark.negate": "true",
+        "transforms.fill.type": "io.debezium.transforms.HeaderToValue",
+        "transforms.fill.headers": "nulls",
+        "transforms.fill.fields": "source.nulls",
+        "transforms.fill.operation": "move",
+        "predicates": "tombstone",
+        "predicates.tombstone.type": "org.apache.kafka.connect.transforms.predicates.RecordIsTombstone",
         "interval.handling.mode": "string",
         "max.queue.size.in.bytes": "33554432",
         "max.queue.size": "8192",
@@ -148,8 +181,8 @@ ConfigMap nx-search/nx-debezium:
         "topic.creation.default.compression.type": "producer",
         "poll.interval.ms": "50"
       }
-    health.sh: components/debezium/health.sh 1adde8f09464
-    log4j.properties: components/debezium/log4j.properties 868b5e03d2cf
+    health.sh: components/debezium/health.sh d1321b2035e9
+    log4j.properties: components/debezium/log4j.properties 722b04bb0ed7
     probe.sh: components/debezium/probe.sh df469098ef63
     ready.sh: components/debezium/ready.sh 32c4f20cce50
     register.sh: components/debezium/register.sh ea3d3ce1bd0e
@@ -192,7 +225,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 712b0eb59c4efafe82b543aa7f63650efa3cc0a3219deeb77cabfa980920a995
+          checksum/files: 03e784de0a57203127df8d319b7d3239321f19cdc388981df5d9d5dd1c5a2742
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -358,7 +391,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 915df473814c3dcc0673a8ae15b8bad80d9f6e9db252c86cc951e751cedd2f9c
+          checksum/files: ddc9fed220318601dcfbf45922f9ad3f67740d46140d55ae41f0de4c9cbe0dfd
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -384,6 +417,8 @@ Job nx-persistent/nx-postgresql-cdc-init:
                 value: public pricing allocation inventory finance payment sale
               - name: CAPTURED
                 value: public pricing allocation inventory finance payment sale
+              - name: DEBEZIUM_VERSION
+                value: "3.0"
               - name: PUBLICATION
                 value: nx_cdc
               - name: SLOT
@@ -461,7 +496,7 @@ Job nx-search/nx-debezium-init:
     template:
       metadata:
         annotations:
-          checksum/connector: d5ef4ce1c106e1fb5956775174e81f6b54aae3c0f8eb66af991b5be7365e6496
+          checksum/connector: df459b105a054d51c9692f627c43b8e2172ddbfb1e2a18d45758a30692339dac
           checksum/script: 1d70661cd1381bdf525b1d9330e7e93a06f8d8b76bd660c8310a2fc466b6822c
         labels:
           app.kubernetes.io/managed-by: pulumi

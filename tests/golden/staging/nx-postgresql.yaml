@@ -88,10 +88,10 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     common.sh: components/postgresql/statefulset/common.sh c715b7c83537
     init-primary.sh: components/postgresql/statefulset/init-primary.sh 3b87a5aaeeb4
     init-replica.sh: components/postgresql/statefulset/init-replica.sh fbf8f7026ba2
-    ownership.sql: components/postgresql/ownership.sql 8e4306bdda7d
+    ownership.sql: components/postgresql/ownership.sql abbcda0ba00d
     pg_hba.conf: components/postgresql/statefulset/pg_hba.conf b62233d4fa9e
     prepare-replica.sh: components/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
-    primary-problems.sql: components/postgresql/primary-problems.sql 6d565f330163
+    primary-problems.sql: components/postgresql/primary-problems.sql d0e409a5aa68
     promote.sh: components/postgresql/statefulset/promote.sh 59994a722d5a
     standby.sh: components/postgresql/statefulset/standby.sh 2ccf6aa2d67b
     start-primary.sh: components/postgresql/statefulset/start-primary.sh 3114799fa148
@@ -575,7 +575,7 @@ StatefulSet nx-persistent/nx-postgresql-primary:
     template:
       metadata:
         annotations:
-          checksum/files: 145eb526984d10f9fb2eb3db1ec5af71213e31e621b12bfb350b0cf0d2d6452e
+          checksum/files: b18d0584fa61d50469f2a9cfe683f86454a34e7ad26f87c26ac8c0865bbe75ea
           checksum/nx-seller-operator: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
           checksum/postgres: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
           checksum/repl-user: 59982f57b0ac60b36b9231a5a714b71bf8c557660a70ade153e5d18b006e3ccf

@@ -51,10 +51,11 @@ create or replace function debezium.not_carried() returns table (table_id regcla
   ),
   lost as materialized (
     select id, attnum, attname, judged.reason
-      from attribute join used_type using (atttypid, atttypmod, relnamespace), lateral (select case
+      from attribute join used_type using (atttypid, atttypmod, relnamespace), running, lateral (select case
              when attgenerated = 'v' or attgenerated = 's' and current_setting('server_version_num')::integer < 180000
                then 'changes have no generated columns'
              when attndims > 1 then 'arrays of several dimensions are lost'
+             when is_old and attname ~ '^(["''`]).*\1$' then 'Debezium 3.0 removes the quotation marks around a column''s name'
              else used_type.reason
            end as reason) judged
      where judged.reason is not null

@@ -66,12 +66,17 @@ begin
       from pg_attribute where attrelid = table_id and attnum > 0 and not attisdropped and attname !~ '^[\x01-\x7f]*$' having count(*) > 0;
 end $$;
 
+-- Most tables have plain names, and need no closer look. Of two tables that share a topic, at least one has not.
 create or replace function debezium.problems_of_all_names() returns table (is_fatal boolean, problem text)
-  language sql stable set search_path = pg_catalog, pg_temp set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off as $$
+  language sql stable set search_path = pg_catalog, pg_temp set plan_cache_mode = force_generic_plan set jit = off
+  set debezium.reserved_names = :'reserved' as $$
   select found.*
     from debezium.declaration d join pg_publication p on p.pubname = d.publication
     join pg_publication_namespace s on s.pnpubid = p.oid
     join pg_class c on c.relnamespace = s.pnnspid and c.relkind in ('r', 'p'), debezium.problems_of_name(c.oid) found
+   where c.relnamespace::regnamespace::text || c.relname !~ '^[A-Za-z0-9._-]*$'
+      or strpos(current_setting('debezium.reserved_names'), c.relname) > 0
+      or c.oid in (select attrelid from pg_attribute where attname !~ '^[\x01-\x7f]*$')
 $$;
 
 create or replace function debezium.check_names_of(table_id oid) returns void

@@ -169,3 +169,8 @@ test("a captured schema that is missing is reported with the statement that repa
   await app(/\((create schema \w+)\)/.exec(problem)?.[1] ?? "no statement");
   expect(await said()).toEqual(nothing);
 });
+
+test("a column whose name Debezium 3.0 would unquote is listed", async () => {
+  await app(`create table sale.t (id int primary key, "'quoted'" text, "it's" text)`);
+  expect(await superuser("select column_name from debezium.not_carried()")).toEqual(["'quoted'"]);
+});

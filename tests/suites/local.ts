@@ -55,7 +55,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-gaps",
-    minutes: 40,
+    minutes: 18,
     stack: "local",
     files: ["cdc-completeness"],
     covers: ["components/debezium", "docs/events.md"],

@@ -177,6 +177,9 @@ begin
       raise invalid_object_definition
         using message = format('change data capture would stop for all tables: %s. %s', obstacle.description, obstacle.fix);
     end if;
+    -- A history of migrations alters the same table many times, so a session gets each warning only once.
+    continue when strpos(current_setting('debezium.warned', true), format('(%s)', obstacle.id)) > 0;
+    perform set_config('debezium.warned', format('%s(%s)', current_setting('debezium.warned', true), obstacle.id), false);
     raise warning 'change data capture can stop for all tables: %. %', obstacle.description, obstacle.fix;
   end loop;
 end $$;

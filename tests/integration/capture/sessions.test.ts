@@ -132,3 +132,12 @@ test.each([
   await expect(app(`create table sale.${second} ()`)).rejects.toThrow("share a topic");
   await expect(app(`alter table away.${second} set schema sale`)).rejects.toThrow("share a topic");
 });
+
+test("a session is warned of an obstacle once, however often it alters the table", async () => {
+  const client = await database.connect();
+  const warnings: unknown[] = [];
+  client.on("notice", ({ message }) => warnings.push(message));
+  await client.query(`create type sale."State" as enum ('new'); create table sale.t (state sale."State" not null)`);
+  await client.query("alter table sale.t add note text");
+  expect(warnings).toEqual([expect.stringContaining("the column state of table sale.t")]);
+});

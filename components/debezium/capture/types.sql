@@ -5,7 +5,10 @@
 \set version ''
 \getenv version DEBEZIUM_VERSION
 create or replace function debezium.configured_version() returns integer[]
-  language sql stable return string_to_array(nullif(:'version', ''), '.')::integer[];
+  language plpgsql stable set search_path = pg_catalog, pg_temp set debezium.version = :'version' as $$
+begin
+  return string_to_array(nullif(current_setting('debezium.version'), ''), '.');
+end $$;
 
 -- A type without its domains, and with their modifier.
 create or replace function debezium.base_of(type oid) returns pg_type

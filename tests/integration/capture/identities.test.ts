@@ -22,7 +22,7 @@ test.each(
     "the index of its identity is dropped": `${indexed}; drop index sale.t_n`,
     "that index is dropped concurrently": `${indexed}; drop index concurrently sale.t_n`,
     "that index is dropped while a deferred constraint is pending": `${indexed}; create table away.p (id int primary key);
-      alter table sale.t add p int references away.p deferrable initially deferred;
+      alter table sale.t add p int references away.p deferrable initially deferred, add unique (n);
       begin; insert into sale.t values (0); delete from sale.t; drop index sale.t_n; commit`,
     "the application publishes some of its columns": `${indexed}; alter table sale.t add id serial primary key;
       create publication some_columns for table sale.t (id, n)`,

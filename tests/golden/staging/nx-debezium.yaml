@@ -13,12 +13,12 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     gaps.sql: components/debezium/capture/gaps.sql 03fa640ac18a
     heartbeat.sql: components/debezium/capture/heartbeat.sql 9d123049c67b
     known-tables.sql: components/debezium/capture/known-tables.sql 9c425431f4a1
-    limits.sql: components/debezium/capture/limits.sql 4b0bc3ff0653
+    limits.sql: components/debezium/capture/limits.sql 641957c63395
     locks.sql: components/store/locks.sql f2e0733c5413
     lost-worker.sql: components/debezium/capture/lost-worker.sql a93aaa40576f
     messages.sql: components/debezium/capture/messages.sql 4116e672edda
     notices.sql: components/debezium/capture/notices.sql 35cfd9a75a59
-    obstacles.sql: components/debezium/capture/obstacles.sql 3d557fb273fd
+    obstacles.sql: components/debezium/capture/obstacles.sql 581ac7e3c405
     problems.sql: components/debezium/capture/problems.sql 64a2d0aaaf06
     publication.sql: components/debezium/capture/publication.sql 6356f40621f9
     read-rights.sql: components/debezium/capture/read-rights.sql b838d211c007
@@ -30,8 +30,8 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     sql-job.sh: components/store/sql-job.sh ccbfe052550c
     stale-slot.sql: components/debezium/capture/stale-slot.sql 188d0c8e31c5
     statement-text.sql: components/debezium/capture/statement-text.sql d9a35f6f5665
-    topic-names.sql: components/debezium/capture/topic-names.sql cb5cef2e4a8c
-    types.sql: components/debezium/capture/types.sql da3940fa956b
+    topic-names.sql: components/debezium/capture/topic-names.sql 56067afe749b
+    types.sql: components/debezium/capture/types.sql 5f8dfe966481
     unlogged.sql: components/store/unlogged.sql 1588ac12f497
     upgrade-state.sql: components/debezium/capture/upgrade-state.sql aa52f462f758
     upgrade-tables.sql: components/debezium/capture/upgrade-tables.sql 3e839d5c1d0a
@@ -391,7 +391,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: ddc9fed220318601dcfbf45922f9ad3f67740d46140d55ae41f0de4c9cbe0dfd
+          checksum/files: b4bf4e8cc518a675269fdde5d13b61c389eb6ecaa7f9a574e2141a5655c31b3d
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

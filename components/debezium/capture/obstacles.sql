@@ -27,16 +27,19 @@ begin
       select text '' collate "C", 0
       union all
       select longer, size + 1 from walk, lateral (
-        select longer from unnest(array[prefix || substr(given, size + 1, 1), prefix || '_']) longer
-         where substr(given, size + 1, 1) <> '_'
-           and (given ^@ longer or (select relname from pg_class where relname >= longer order by relname limit 1) ^@ longer)
+        -- Every probe has both bounds, and none covers the name's own prefix. Otherwise it would pass over the index entries of all
+        -- dropped tables nearby, which stay for as long as the replication slot needs them.
+        select longer from unnest(array[prefix || nullif(substr(given, size + 1, 1), '_'), prefix || '_']) longer
+         where given ^@ longer or (select true from pg_class where relname >= longer and relname < longer || U&'\+10FFFF' order by relname limit 1)
         union all (
-          with recursive sibling (longer) as (
-            select (select left(relname, size + 1) from pg_class where relname > prefix order by relname limit 1)
+          with recursive sibling (longer, low, high) as (
+            select null::text collate "C", prefix || low, prefix || high
+              from (values (chr(1), '_'), ('`', U&'\+10FFFF')) others (low, high) where substr(given, size + 1, 1) = '_'
             union
-            select (select left(relname, size + 1) from pg_class where relname > longer || U&'\+10FFFF' order by relname limit 1)
-              from sibling where longer ^@ prefix
-          ) select longer from sibling where substr(given, size + 1, 1) = '_' and longer ^@ prefix
+            select next.longer, next.longer || U&'\+10FFFF', high from sibling, lateral (
+              select left(relname, size + 1) as longer from pg_class where relname >= low and relname < high order by relname limit 1
+            ) next
+          ) select longer from sibling where longer is not null
         )
       ) step where size < length(given)
     ) select prefix from walk where size = length(given)

@@ -18,7 +18,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     lost-worker.sql: components/debezium/capture/lost-worker.sql a93aaa40576f
     messages.sql: components/debezium/capture/messages.sql 4116e672edda
     notices.sql: components/debezium/capture/notices.sql 35cfd9a75a59
-    obstacles.sql: components/debezium/capture/obstacles.sql 581ac7e3c405
+    obstacles.sql: components/debezium/capture/obstacles.sql d35c6c7a5a50
     problems.sql: components/debezium/capture/problems.sql 64a2d0aaaf06
     publication.sql: components/debezium/capture/publication.sql 6356f40621f9
     read-rights.sql: components/debezium/capture/read-rights.sql b838d211c007
@@ -391,7 +391,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: b4bf4e8cc518a675269fdde5d13b61c389eb6ecaa7f9a574e2141a5655c31b3d
+          checksum/files: 99e8e78221d2995771995a3ce5a56a6c746a7fa584839df1f94d4194181e19ce
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

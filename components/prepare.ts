@@ -12,7 +12,7 @@ import { withDiscovery } from "./monitoring/discovery.ts";
 import { usesCloudNativePg, usesStrimzi } from "./operators/installed.ts";
 import { readManifests, type Manifests } from "./operators/manifest.ts";
 import { withFewerRights } from "./operators/rights.ts";
-import { withRunningStrimzi } from "./operators/running-version.ts";
+import { withRunningCloudNativePg, withRunningStrimzi } from "./operators/running-version.ts";
 import { findDataLayer, type LiveLayer } from "./ownership/live-layer.ts";
 import { providerKubeconfig } from "./ownership/provider.ts";
 import { choosePlacement } from "./placement/choose.ts";
@@ -91,6 +91,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
   const [settings, manifests, postgresqlClusters, postgresqlPrimary, found, objects, placement] = await Promise.all([
     withApiServer(cluster, given)
       .then((known) => withRunningStrimzi(cluster, known))
+      .then((known) => withRunningCloudNativePg(cluster, known))
       .then((known) => withDiscovery(cluster, known)),
     readManifests(given).then((manifests) => withFewerRights(cluster, manifests)),
     usesCloudNativePg(given) ? liveClusters(cluster, given.postgresql) : new Map<string, never>(),

@@ -42,3 +42,15 @@ export async function withRunningStrimzi(cluster: ClusterApi, settings: Settings
   if (version === undefined) return settings;
   return { ...settings, operators: { ...operators, strimzi: { ...operators.strimzi, version } } };
 }
+
+/**
+ * The settings with the version of CloudNativePG that runs, where somebody else has installed it: the isolation check depends on it.
+ * If the operator's Deployment cannot be read or names no version, `operators.cloudNativePg.version` counts.
+ */
+export async function withRunningCloudNativePg(cluster: ClusterApi, settings: Settings): Promise<Settings> {
+  if (!cloudNativePg.isUsed(settings) || cloudNativePg.isInstalled(settings)) return settings;
+  const { operators } = settings;
+  const found = await existingDeployment(cluster, settings, cloudNativePg);
+  const version = (found && versionOf(imageOf(found))) ?? operators.cloudNativePg.version;
+  return { ...settings, operators: { ...operators, cloudNativePg: { ...operators.cloudNativePg, version } } };
+}

@@ -18,7 +18,7 @@ export interface Releases {
   readonly oldest: string;
   /** From this version on, an update warns. */
   readonly untested: string;
-  /** SHA-256 of the manifests that this program was tested with. */
+  /** SHA-256 of the manifests that this program was tested with. Errors suggest the last one, which is the default. */
   readonly sha256: Readonly<Record<string, string>>;
 }
 
@@ -30,8 +30,9 @@ export const cloudNativePgReleases: Releases = {
     `https://raw.githubusercontent.com/cloudnative-pg/cloudnative-pg/v${version}/releases/cnpg-${version}.yaml`,
   // 1.30 has DatabaseRole and the primary's lease.
   oldest: "1.30.0",
-  untested: "1.31.0",
+  untested: "1.32.0",
   sha256: {
+    "1.31.0": "8c21ba315125dc9b32f7c7e91dd25afd417b13865d5d4b1fd924b3387a404520",
     "1.30.0": "f8bede43fe4ee0d478c2355b204a36876b2ae4faac60f2a9452280b293da3b88",
     "1.30.2": "ea4cc355b394e10661d30c6b409cefb19029dd973bccb76b1ed8c789985bc68c",
   },

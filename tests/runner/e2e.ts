@@ -14,11 +14,13 @@ import { clusterId, readSpec } from "../../tools/local/node/spec.ts";
 import { platformProblem } from "../../tools/local/preflight.ts";
 import { readStatus } from "../../tools/local/supervisor/status.ts";
 import { eventually } from "../e2e/support/eventually.ts";
+import { importNewestOperators } from "../e2e/support/production/newest-operators.ts";
 import type { Suite } from "../suites.ts";
+import { setAll } from "../suites/settings.ts";
 import { difference, type HostState, hostState, packetFilterRules, processesOf } from "./host.ts";
 import { clusterProblems } from "./machine.ts";
-import { filesStep, pulumiStep, writeSession } from "./on-stack.ts";
-import { type Outcome, passed, type Perform, verdict } from "./step.ts";
+import { filesStep, plainEnvironment, pulumiStep, writeSession } from "./on-stack.ts";
+import { type Outcome, passed, type Perform, run, verdict } from "./step.ts";
 
 /** The states of the tests by stack. `npm start` has others, and so other clusters. */
 const states = { local: "e2e", "local-production": "e2e-production" } as const;
@@ -47,11 +49,11 @@ export async function runSuite(suite: Suite, { report, keep, only }: SuiteOption
     await perform({
       name: `${suite.name}: embedded cluster`,
       problems,
-      run: async () => {
+      run: async (log) => {
         await chooseNodes(target, nodes);
         started = { before: hostState(), environment: await prepare(target, report, { tests: true }) };
         writeSession(started.environment);
-        return passed;
+        return configure(suite, started.environment, report, log);
       },
     });
     if (started === undefined) return;
@@ -60,12 +62,27 @@ export async function runSuite(suite: Suite, { report, keep, only }: SuiteOption
     if (suite.startsEmpty !== true && !(await perform(up))) return;
     await perform(filesStep(`${suite.name}: tests`, environment, suite.files, only));
     if (keep) return;
-    const run = async (log: string) => verifyCleanup(cluster, before, log, { interrupts: suite.name === "core" });
-    await perform({ name: `${suite.name}: host cleanup`, run });
+    const verify = async (log: string) => verifyCleanup(cluster, before, log, { interrupts: suite.name === "core" });
+    await perform({ name: `${suite.name}: host cleanup`, run: verify });
   } finally {
     // Also if the tests are interrupted. No-op if the cluster is already removed.
     if (!keep && problems.length === 0) await stop(cluster);
   }
+}
+
+/** Applies the suite's settings. A suite that starts empty chooses its own operators, because it may deploy an older release. */
+async function configure(
+  suite: Suite,
+  environment: Environment,
+  report: ScreenReporter,
+  log: string,
+): Promise<Outcome> {
+  const wantsNewest = process.env["BANA_NEWEST_OPERATORS"] && suite.stack === "local-production" && !suite.startsEmpty;
+  const newest = wantsNewest ? await importNewestOperators(environment.stateDir, report) : undefined;
+  const values = { ...suite.settings, ...newest?.barmanCloud, ...newest?.cloudNativePg };
+  if (Object.keys(values).length === 0) return passed;
+  const options = { cwd: checkout, env: plainEnvironment(environment), log };
+  return verdict((await run("pulumi", setAll(values), options)) === 0, log);
 }
 
 /** Stops the cluster, if asked after a first attempt that is killed, and checks that nothing of it remains on the host. */

@@ -1,3 +1,4 @@
+import { fewOtherPods, forWriters } from "./settings.ts";
 import { ofClients, ofParameters, ofTls, type Suite } from "./suite.ts";
 
 const production = (...files: readonly string[]) => files.map((file) => `production/${file}`);
@@ -43,6 +44,7 @@ export const productionSuites: readonly Suite[] = [
     name: "production-drill",
     minutes: 32,
     stack: "local-production",
+    settings: fewOtherPods,
     files: production("damaged-archive"),
     covers: ["components/postgresql/cloudnative-pg/archive", "tools/launcher/backups", "docs/drill.md"],
   },
@@ -182,6 +184,7 @@ export const productionSuites: readonly Suite[] = [
     minutes: 16,
     stack: "local-production",
     nodes: 3,
+    settings: forWriters,
     files: production("paused-api-server", "cut-off-node"),
     covers: ["components/postgresql/cloudnative-pg", "components/debezium"],
   },

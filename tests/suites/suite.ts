@@ -1,3 +1,5 @@
+import type { SettingValues } from "./settings.ts";
+
 export interface Suite {
   /** For `npm test -- e2e NAME`. It is no part of a file's name, since such a word selects files. */
   readonly name: string;
@@ -8,6 +10,8 @@ export interface Suite {
   readonly nodes?: number;
   /** Whether the tests start on an empty cluster. Otherwise the stack is up before the first one. @default false */
   readonly startsEmpty?: boolean;
+  /** Changes of the stack's file, which are made before the first update. */
+  readonly settings?: SettingValues;
   /** A variable without which the suite runs only if it is named. */
   readonly needs?: string;
   /** Files of `tests/e2e/`, in the order in which they run: those that do not undo their changes come last. */

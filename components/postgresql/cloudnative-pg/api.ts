@@ -48,7 +48,7 @@ interface Probe {
 
 /** Timeouts are in milliseconds. */
 interface IsolationCheck {
-  readonly enabled: true;
+  readonly enabled: boolean;
   readonly connectionTimeout: number;
   readonly requestTimeout: number;
 }

@@ -1,18 +1,18 @@
-/** Why a `Cluster` does not become ready: its phase names neither the pod that cannot start nor the error in a Job's log. */
+/** Why a `Cluster` does not become ready: its phase names neither the pod that cannot start nor the error in its log. */
 import type { V1ContainerStatus, V1Job } from "@kubernetes/client-node";
 import type { ClusterApi, Sent } from "../../cluster/api.ts";
 import type { PodStatus } from "../../cluster/container-problems.ts";
-import { namespace, partsOf } from "./names.ts";
+import { bootstrapContainer, namespace, partsOf } from "./names.ts";
 
-/** Failures in a row after which a Job that makes the first server is given up: the first one may have been an accident. */
+/** Failures in a row after which the creation of the first server is given up. A single failure may have been an accident. */
 const FAILURES = 2;
 
 const tail = "tailLines=200";
 
 /** What Kubernetes knows about a cluster's pods. */
 export interface Causes {
-  /** The Job that makes a server and fails each time, with the reason in its log; undefined if none does. */
-  failedJob(): Promise<string | undefined>;
+  /** The Job or init container that creates a server and fails each time, with the reason in its log; undefined if none does. */
+  failedBootstrap(): Promise<string | undefined>;
   /** Whether a server is being made or starts: to copy a large database, or to replay much WAL, takes hours and changes nothing else. */
   isWorking(): Promise<boolean>;
   /** The first pod that does not run, and why, with its last error; undefined if all do. */
@@ -25,7 +25,12 @@ export function causesOf(api: ClusterApi, cluster: string, pods: readonly PodSta
     api.list<V1Job>({ apiVersion: "batch/v1", kind: "Job" }, namespace, `${partsOf(cluster)},cnpg.io/jobRole`);
 
   return {
-    failedJob: async () => {
+    failedBootstrap: async () => {
+      const failing = pods.find((each) => bootstrapOf(each).some(keepsFailing))?.metadata.name;
+      if (failing !== undefined) {
+        const log = await api.log({ namespace, pod: failing, container: bootstrapContainer }, tail);
+        return `container ${bootstrapContainer} of pod ${failing} fails: ${errorIn(log ?? "") ?? "its log has no error"}`;
+      }
       const job = (await jobs()).find(isFailing)?.metadata?.name;
       if (job === undefined) return undefined;
       const failed = (await api.pods<PodStatus>(namespace, `labelSelector=job-name%3D${job}`))
@@ -36,12 +41,13 @@ export function causesOf(api: ClusterApi, cluster: string, pods: readonly PodSta
       const log = failed && (await api.log({ namespace, pod, container }, tail));
       return `Job ${job} fails: ${errorIn(log ?? "") ?? "its log has no error"}`;
     },
-    isWorking: async () => (await jobs()).some(isCopying) || pods.some(isStarting),
+    isWorking: async () =>
+      (await jobs()).some(isCopying) || pods.flatMap(bootstrapOf).some(isBootstrapping) || pods.some(isStarting),
     stoppedPod: async () => {
       const stopped = pods.find((pod) => problemOf(pod) !== undefined);
       if (stopped === undefined) return undefined;
       const pod = stopped.metadata.name;
-      const container = stopped.status?.containerStatuses?.find(hasCrashed)?.name;
+      const container = [...bootstrapOf(stopped), ...(stopped.status?.containerStatuses ?? [])].find(hasCrashed)?.name;
       // The log of a container that has ended may be gone.
       const log = container && (await api.log({ namespace, pod, container }, `${tail}&previous=true`).catch(() => ""));
       return [problemOf(stopped), errorIn(log ?? "")].filter(Boolean).join(": ");
@@ -56,16 +62,26 @@ const isFailing = ({ status }: V1Job) => (status?.failed ?? 0) >= FAILURES && !s
 
 const isCopying = ({ status }: V1Job) => (status?.ready ?? 0) > 0;
 
-/**
- * Whether a server starts and has got further than the last time: one that fails each time does so at the same point. Its startup
- * probe gives it an hour.
- */
+const bootstrapOf = ({ status }: PodStatus) =>
+  (status?.initContainerStatuses ?? []).filter(({ name }) => name === bootstrapContainer);
+
+/** As with a Job, an attempt that is under way may still succeed. */
+const keepsFailing = ({ restartCount = 0, state }: Sent<V1ContainerStatus>) =>
+  restartCount + 1 >= FAILURES &&
+  (state?.waiting?.reason === "CrashLoopBackOff" || Boolean(state?.terminated?.exitCode));
+
+/** The kubelet restarts a container at once after a long run, so a restore that keeps failing late is almost always running. */
+const isBootstrapping = (container: Sent<V1ContainerStatus>) =>
+  (container.restartCount ?? 0) < FAILURES ? container.state?.running !== undefined : outlastsLastRun(container);
+
 const isStarting = ({ status }: PodStatus) =>
-  (status?.containerStatuses ?? []).some(({ started, state, lastState }) => {
-    const [since, last] = [state?.running?.startedAt, lastState?.terminated];
-    const lastRun = timeOf(last?.finishedAt) - timeOf(last?.startedAt);
-    return started === false && since !== undefined && Date.now() - timeOf(since) > lastRun;
-  });
+  (status?.containerStatuses ?? []).some((container) => container.started === false && outlastsLastRun(container));
+
+/** A container that fails each time does so at the same point, so a longer run is progress. */
+function outlastsLastRun({ state, lastState }: Sent<V1ContainerStatus>): boolean {
+  const [since, last] = [state?.running?.startedAt, lastState?.terminated];
+  return since !== undefined && Date.now() - timeOf(since) > timeOf(last?.finishedAt) - timeOf(last?.startedAt);
+}
 
 const hasCrashed = ({ ready, lastState }: Sent<V1ContainerStatus>) => !ready && lastState?.terminated !== undefined;
 

@@ -39,6 +39,7 @@ export function clusterResource(
   const spec = clusterSpec({
     name,
     settings,
+    operatorVersion: args.settings.operators.cloudNativePg.version,
     image: args.image("cloudNativePgPostgresql"),
     pool: args.pools.stateful,
     storageClass,

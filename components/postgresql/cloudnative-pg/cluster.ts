@@ -6,6 +6,7 @@ import { declaredParameters, specified, vanishedClients, walLimits } from "../pa
 import type { PostgresqlTransport } from "../transport.ts";
 import type { Bootstrap, ClusterSpec, ExternalCluster, Plugin } from "./api.ts";
 import { archiveParameters } from "./backup-store.ts";
+import { isolation } from "./isolation.ts";
 import { namespace, primaryHostOf, projected, services } from "./names.ts";
 
 /** What backups and recovery add to a cluster. */
@@ -22,6 +23,7 @@ export interface ClusterArgs {
   /** Name of the `Cluster`. */
   readonly name: string;
   readonly settings: PostgresqlSettings;
+  readonly operatorVersion: string;
   readonly image: string;
   readonly pool: NodePool;
   readonly storageClass: string;
@@ -92,25 +94,6 @@ const shutdown = {
   switchoverDelay: 60,
 };
 
-/**
- * A primary that disappears without releasing its lease is replaced when the lease expires. The operator's default is 15 s,
- * half of the specification's limit for a failover. A primary that cannot renew its lease in time goes on as long as no
- * other server holds it.
- */
-const primaryLease = { leaseDurationSeconds: 6, renewDeadlineSeconds: 4, retryPeriodSeconds: 1 };
-
-/**
- * Fails on a primary that reaches neither the API server nor all of its replicas, and the kubelet stops it. One dead replica and a
- * slow API server are enough for that. Synchronous replicas already keep a primary that is cut off from acknowledging commits, so
- * it gets 90 seconds; without them, only this probe does.
- */
-const liveness = ({ synchronousReplicas }: PostgresqlSettings): ClusterSpec["probes"]["liveness"] => ({
-  periodSeconds: 3,
-  timeoutSeconds: 10,
-  failureThreshold: synchronousReplicas > 0 ? 30 : 4,
-  isolationCheck: { enabled: true, connectionTimeout: 2000, requestTimeout: 2000 },
-});
-
 /** The annotation that makes started.sh the servers' startup probe: a `Cluster` has no field for a probe's command. */
 export function startupProbePatch(cluster: string): Readonly<Record<string, string>> {
   const probe = {
@@ -144,6 +127,7 @@ export function clusterSpec(args: ClusterArgs): ClusterSpec {
   const { name, settings, image, pool, storageClass, secrets, backup, transport } = args;
   const { instances, synchronousReplicas } = settings;
   const { plugins, bootstrap, externalClusters } = backup ?? {};
+  const { primaryLease, liveness } = isolation(args.operatorVersion, synchronousReplicas > 0);
   return {
     instances,
     imageName: image,
@@ -202,7 +186,7 @@ export function clusterSpec(args: ClusterArgs): ClusterSpec {
     ...shutdown,
     primaryLease,
     probes: {
-      liveness: liveness(settings),
+      liveness,
       readiness: { periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 3 },
     },
     monitoring: { customQueriesSecret: [metricQueries] },

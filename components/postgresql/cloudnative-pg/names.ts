@@ -27,3 +27,6 @@ export const partsOf = (cluster: string) => `labelSelector=cnpg.io/cluster%3D${c
 
 /** Where the operator mounts what `projectedVolumeTemplate` names, also in the sidecar of backups. */
 export const projected = "/projected";
+
+/** The init container that creates, restores or clones a server's data from CloudNativePG 1.31 on. Earlier versions use a Job. */
+export const bootstrapContainer = "bootstrap-instance";

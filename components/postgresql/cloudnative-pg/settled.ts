@@ -47,7 +47,7 @@ export async function superviseCluster(api: ClusterApi, urn: string, name: strin
     if (status === undefined) return calm < waiting.calmPolls ? {} : undefined;
 
     const causes = causesOf(api, name, pods);
-    const failure = hasNoData(cluster) ? await causes.failedJob() : undefined;
+    const failure = hasNoData(cluster) ? await causes.failedBootstrap() : undefined;
     if (failure !== undefined) throw failed(name, failure, wayOut(name, cluster));
     const { phase } = cluster.status ?? {};
     if (phase === phases.full && (await enlargeClaims(api, name, cluster.spec?.storage?.size ?? ""))) hasGrown = true;
@@ -56,7 +56,7 @@ export async function superviseCluster(api: ClusterApi, urn: string, name: strin
 
     const explain = async () => {
       if (problem !== undefined) return failed(name, problem, correctImage());
-      const cause = (await causes.stoppedPod()) ?? (await causes.failedJob());
+      const cause = (await causes.stoppedPod()) ?? (await causes.failedBootstrap());
       return failed(name, [status, ...lost.values(), cause].filter(Boolean).join("; "), wayOut(name, cluster));
     };
     const stage = (await causes.isWorking()) ? undefined : stageOf(cluster);

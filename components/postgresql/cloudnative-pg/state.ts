@@ -20,6 +20,9 @@ export interface ClusterState {
     /** Set by the first server that runs as the primary, and kept. */
     readonly currentPrimary?: string;
     readonly targetPrimary?: string;
+    readonly pvcCount?: number;
+    /** The claims that are still being filled. */
+    readonly initializingPVC?: readonly string[];
     readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
   };
 }
@@ -28,6 +31,7 @@ export interface ClusterState {
 export const phases = {
   healthy: "Cluster in healthy state",
   bootstrap: "Setting up primary",
+  inactive: "Waiting for the instances to become active",
   unrecoverable: "Cluster is unrecoverable and needs manual intervention",
   full: "Not enough disk space",
 } as const;
@@ -39,6 +43,8 @@ export function pendingWork({ metadata, spec, status }: ClusterState): string | 
     return stopped?.status === "True" ? undefined : (stopped?.message ?? "the operator has not begun to stop it");
   }
   const { phase = "unknown phase", phaseReason = "", readyInstances = 0 } = status ?? {};
+  if (phase === phases.inactive && fillsFirstVolume(status))
+    return `${phases.bootstrap} (creating or restoring its data)`;
   if (phase !== phases.healthy) return phaseReason === "" ? phase : `${phase} (${phaseReason})`;
   const wanted = spec?.instances ?? 1;
   return readyInstances < wanted ? `${readyInstances} of ${wanted} servers are ready` : undefined;
@@ -64,6 +70,10 @@ export function stageOf({ status }: ClusterState): string {
   return [phase, readyInstances, ...(phaseReason.match(/\b[a-z][\w-]*-\d+\b/g) ?? [])].join(" ");
 }
 
+/** From CloudNativePG 1.31 on, the phase is the same while the first server restores its data as while any other pod starts. */
+const fillsFirstVolume = (status: ClusterState["status"]) =>
+  status?.pvcCount === 1 && status.initializingPVC?.length === 1;
+
 /**
  * Whether the cluster never had a database: its first server was being made, or that failed. Anything that is not sure, such
  * as a status that is missing after a restore of the object, counts as data. The condition `Initialized` does not tell.
@@ -71,7 +81,7 @@ export function stageOf({ status }: ClusterState): string {
 export const hasNoData = ({ status }: ClusterState): boolean =>
   status?.currentPrimary === undefined &&
   (status?.readyInstances ?? 0) === 0 &&
-  (status?.phase === phases.bootstrap || status?.phase === phases.unrecoverable);
+  (status?.phase === phases.bootstrap || status?.phase === phases.unrecoverable || fillsFirstVolume(status));
 
 /** The `Cluster`s that exist, by name. */
 export type LiveClusters = ReadonlyMap<string, ClusterState>;

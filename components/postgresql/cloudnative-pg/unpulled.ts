@@ -1,4 +1,5 @@
 import { containerProblems, isImageProblem, problemLine, type PodStatus } from "../../cluster/container-problems.ts";
+import { bootstrapContainer } from "./names.ts";
 
 /** The image that the operator asked for. The pod's own may differ: a webhook may have put a mirror in its place. */
 function requestedImage({ metadata }: PodStatus): string | undefined {
@@ -7,7 +8,9 @@ function requestedImage({ metadata }: PodStatus): string | undefined {
 }
 
 const pullErrors = (pod: PodStatus) =>
-  containerProblems([pod]).filter((each) => isImageProblem(each) && each.container === "postgres");
+  containerProblems([pod]).filter(
+    (each) => isImageProblem(each) && ["postgres", bootstrapContainer].includes(each.container),
+  );
 
 /** The servers that cannot pull their image: the pods of a former image, and the problem with the declared one. */
 export function unpulledServers(pods: readonly PodStatus[], declared: string | undefined) {

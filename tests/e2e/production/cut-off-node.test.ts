@@ -7,7 +7,7 @@ import { redundant } from "../support/nodes/placement.ts";
 import { writeOnItsNode } from "../support/nodes/primary.ts";
 import { followers, stores, Writers } from "../support/nodes/writers.ts";
 import { containerProcess } from "../support/processes.ts";
-import { primaryPod, sqlIn } from "../support/production/cluster.ts";
+import { cluster, primaryPod, sqlIn } from "../support/production/cluster.ts";
 
 const writers = new Writers();
 let former: Named;
@@ -19,7 +19,7 @@ let cutAt: number;
 const writeToFormer = () => writeOnItsNode(pid, `insert into public.acknowledged values (-${Date.now()})`, 5);
 
 beforeAll(async () => {
-  await writers.deploy();
+  await writers.start();
   await redundant();
   former = await primaryPod();
   node = await nodeOf(former);
@@ -33,17 +33,22 @@ afterAll(async () => {
   await writers.remove();
 });
 
-test("the former primary acknowledges no write, and shuts down", async () => {
+test("the former primary acknowledges no write, and shuts down if it has an isolation check", async () => {
+  const shutsDown = (await cluster()).spec.probes.liveness.isolationCheck.enabled;
   const attempts: Result[] = [];
   await eventually(
     async () => {
+      const isReplaced = (await primaryPod()).name !== former.name;
       const result = await writeToFormer();
       attempts.push(result);
-      expect(result.stderr).toMatch(/shutting down|No such file/);
+      return isReplaced && (!shutsDown || /shutting down|No such file/.test(result.stderr));
     },
     { timeout: 240 },
   );
   expect(attempts.filter(({ code }) => code === 0)).toEqual([]);
+  // These are the stale reads that docs/production.md describes.
+  const read = await writeOnItsNode(pid, "select count(*) from public.acknowledged", 30);
+  expect(read.code === 0).toBe(!shutsDown);
 });
 
 test("every store takes writes on the other nodes", () => writers.flow(stores));

@@ -122,7 +122,9 @@ describe("a recovery to latest", () => {
 
   test("fails for a cut base backup", async () => {
     faults.backup();
-    expect(await failure(`${old}-cut`)).toMatch(/nx-postgresql-cut is not ready: Job .* fails: /);
+    expect(await failure(`${old}-cut`)).toMatch(
+      /nx-postgresql-cut is not ready: (Job|container) .* fails: (?!its log has no error)/,
+    );
     changeConfiguration((config) => config.deleteIn(setting(`${old}-cut`)));
     await configure("postgresql.active", old);
     await pulumi(...update);

@@ -1,4 +1,9 @@
-/** A layer of the last release comes over by one plain `pulumi up`, from Debezium 3.0 to 3.7, while clients write to every store. */
+/**
+ * While clients write to every store, one plain `pulumi up` upgrades a layer of the last release, with a newer Debezium and PgBouncer.
+ * Then the layer moves to the newest operators.
+ */
+import { join } from "node:path";
+import { screenReporter } from "../../../tools/launcher/terminal/report.ts";
 import {
   cloudNativePgPooler,
   cloudNativePgPostgresql,
@@ -8,13 +13,19 @@ import { debezium, newerDebezium } from "../../../tools/local/images/debezium.ts
 import { tagImage } from "../../../tools/local/node/images.ts";
 import { pidOf } from "../../../tools/local/workers.ts";
 import { readSpec } from "../../../tools/local/node/spec.ts";
+import { setAll } from "../../suites/settings.ts";
 import { ApplicationPod } from "../support/application-pod.ts";
 import { workerGet } from "../support/cdc.ts";
 import { eventually } from "../support/eventually.ts";
 import { launch } from "../support/launcher.ts";
 import { allReady } from "../support/nodes/placement.ts";
 import { configureWriters, Writers } from "../support/nodes/writers.ts";
-import { serverPods } from "../support/production/cluster.ts";
+import { backUp } from "../support/production/backup-jobs.ts";
+import { archiveAll, primaryOf, reportOn } from "../support/production/backups.ts";
+import { drill } from "../support/production/bucket.ts";
+import { isWhole, primaryPod, serverPods, sql, sqlIn } from "../support/production/cluster.ts";
+import { importNewestOperators } from "../support/production/newest-operators.ts";
+import { buildMinutes } from "../support/prometheus.ts";
 import { deployRelease, expectOneRestart, upgradeFrom } from "../support/release.ts";
 import { session } from "../support/session.ts";
 import { configure, planned, pulumi, unset } from "../support/stack.ts";
@@ -29,6 +40,11 @@ const setting = "images.cloudNativePgPostgresql";
 const former = "ghcr.io/cloudnative-pg/postgresql:17.11-standard-trixie";
 const newest = "ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie";
 const images = async () => (await serverPods()).map(({ spec }) => spec.containers[0]?.image);
+const baseBackups = async () =>
+  ((await reportOn("nx-postgresql"))?.backups ?? [])
+    .filter(({ state }) => state === "completed")
+    .map(({ name }) => name);
+let backupsOfRelease: readonly string[];
 
 beforeAll(async () => {
   await tagImage(pidOf(readSpec(session().stateDir)), cloudNativePgPostgresql.reference, former, newest);
@@ -39,6 +55,10 @@ beforeAll(async () => {
   await configure("images.debezium", debezium.reference);
   await configure("images.cloudNativePgPooler", olderCloudNativePgPooler.reference);
   await unset("postgresql.backup.drill");
+  // No scheduled base backup may take the place of the release's own.
+  await configure("postgresql.backup.schedule", `0 0 ${(new Date().getUTCHours() + 12) % 24} * * *`);
+  // Leaves room on the node for the recovered cluster.
+  await configure("kafka.resources.requests.cpu", "40m");
   await deployRelease(upgradeFrom("761942e8"));
   await configure("postgresql.backup.drill", "0 4 * * 0");
   await unset(setting);
@@ -47,6 +67,7 @@ beforeAll(async () => {
   await client.start();
   await writers.start();
   await allReady();
+  await eventually(async () => (backupsOfRelease = await baseBackups()).length > 0, { timeout: 180 });
 });
 afterAll(() => Promise.all([writers.remove(), client.remove()]));
 
@@ -76,6 +97,41 @@ test("the next update takes PostgreSQL's newest patch release", async () => {
   expect(await images()).toEqual([newest, newest, newest]);
 });
 
+test(
+  "one update takes the newest plugin and CloudNativePG 1.31",
+  async () => {
+    const report = screenReporter(join(session().checkout, ".state", "logs"));
+    const { barmanCloud, cloudNativePg } = await importNewestOperators(session().stateDir, report);
+    await pulumi(...setAll({ ...barmanCloud, ...cloudNativePg }));
+    expect(await pulumi("up", "--yes", "--skip-preview")).not.toMatch(/untested|primary may keep/);
+    for (const { spec } of await serverPods())
+      expect(spec.initContainers?.map(({ image }) => image)).toEqual([
+        cloudNativePg["images.cloudNativePg"],
+        barmanCloud["images.barmanCloudSidecar"],
+      ]);
+    await eventually(isWhole, { timeout: 180 });
+    expect(await planned()).toEqual([]);
+  },
+  buildMinutes * 60_000,
+);
+
 test("new rows reach the search, and nothing acknowledged is lost", async () => {
   expect(await writers.losses()).toEqual([]);
+});
+
+test("a drill passes", async () => {
+  await writers.remove();
+  await backUp(drill, "after-upgrade", "Complete");
+  expect(await eventually(() => launch(["status"]), { timeout: 240 })).toContain("the drill passed");
+});
+
+test("the base backup of the last release is recovered, with every row that was written since", async () => {
+  expect(await baseBackups()).toEqual(backupsOfRelease);
+  const rows = "select id from public.acknowledged order by id";
+  const written = await sql(rows);
+  await archiveAll(await primaryPod());
+  const recovery = "postgresql.recovery.nx-postgresql-b";
+  await pulumi(...setAll({ [`${recovery}.from`]: "nx-postgresql", [`${recovery}.latest`]: true }));
+  await pulumi("up", "--yes", "--skip-preview");
+  expect(await sqlIn(await primaryOf("nx-postgresql-b"), rows)).toBe(written);
 });

@@ -39,7 +39,7 @@ interface ContainerStatus {
 export interface Pod extends KubernetesObject {
   readonly spec: {
     readonly nodeName?: string;
-    readonly initContainers?: readonly { name: string }[];
+    readonly initContainers?: readonly { name: string; image?: string }[];
     readonly containers: readonly { name: string; image?: string }[];
   };
   readonly status: {

@@ -80,6 +80,7 @@ describe("a Cluster", () => {
         annotations: { "cnpg.io/hibernation": hibernation },
       },
       spec: clusterSpec({
+        operatorVersion: "1.30.2",
         name: "nx-postgresql",
         settings: settings.postgresql,
         image: "any",

@@ -13,9 +13,10 @@ const settings = (postgresql: object = {}) =>
     "layer:postgresql": JSON.stringify({ implementation: "cloudnative-pg", backup: { enabled: false }, ...postgresql }),
   });
 
-const specWith = (postgresql: object = {}) => {
+const specWith = (postgresql: object = {}, operatorVersion = "1.30.2") => {
   const { postgresql: given, nodePools } = settings(postgresql);
   return clusterSpec({
+    operatorVersion,
     name: "nx-postgresql",
     settings: given,
     image: "postgresql:17",
@@ -28,6 +29,19 @@ const specWith = (postgresql: object = {}) => {
 };
 
 describe("the Cluster", () => {
+  test.each([
+    ["1.30.3", 1, true, 6],
+    ["1.30.3", 0, true, 6],
+    ["1.31.0", 1, false, 7],
+    ["1.31.0", 0, true, 8],
+  ])(
+    "on %s with %i synchronous replicas, the isolation check is %s and the lease %i s",
+    (version, synchronousReplicas, ...expected) => {
+      const { probes, primaryLease } = specWith({ synchronousReplicas }, version);
+      expect([probes.liveness.isolationCheck.enabled, primaryLease.leaseDurationSeconds]).toEqual(expected);
+    },
+  );
+
   test("gives PostgreSQL's parameters as text, the only form that the operator accepts", () => {
     const { parameters } = specWith().postgresql;
     expect(parameters).toMatchObject({ max_connections: "100", random_page_cost: "1.1", timezone: "Asia/Ho_Chi_Minh" });
@@ -58,6 +72,7 @@ describe("the Cluster", () => {
     const { postgresql, nodePools } = settings();
     const bootstrap = { recovery: { source: "old", database: "db", owner: "app", secret: { name: "app" } } };
     const spec = clusterSpec({
+      operatorVersion: "1.30.2",
       name: "new",
       settings: postgresql,
       image: "postgresql:17",

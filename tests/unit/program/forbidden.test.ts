@@ -1,10 +1,11 @@
 /** HTTP 403 does not mean that something is absent. */
 import { expect, jest, test } from "@jest/globals";
 import { observeObjects } from "../../../components/update/repairs.ts";
-import { withRunningStrimzi } from "../../../components/operators/running-version.ts";
+import { withRunningCloudNativePg, withRunningStrimzi } from "../../../components/operators/running-version.ts";
 import { slotsOn } from "../../../components/postgresql/statefulset/role-switch.ts";
 import { withApiServer } from "../../../components/preflight/api-server.ts";
 import { clusterWith } from "./cluster.ts";
+import { cloudNativePg } from "./operator-objects.ts";
 import { claim, findings, named, ours, settingsWith, statefulSet, storageClass } from "./preflight.ts";
 
 const postgresql = { implementation: "cloudnative-pg", backup: { enabled: false } };
@@ -28,6 +29,16 @@ test("Kafka keeps the version of a Strimzi whose Deployment may not be read", as
   const cluster = clusterWith([named("kafka.strimzi.io/v1", "Kafka", "nx-broker/nx", { status })], /deployments/);
   const settings = settingsWith({ kafka: { implementation: "strimzi" }, operators: { strimzi: { mode: "existing" } } });
   expect((await withRunningStrimzi(cluster, settings)).operators.strimzi.version).toBe("1.9.9");
+});
+
+test("the setting gives an existing CloudNativePG's version only if its Deployment may not be read", async () => {
+  const operators = { cloudNativePg: { mode: "existing", version: "1.31.4" }, barmanCloud: { mode: "existing" } };
+  const version = async (forbidden?: RegExp) => {
+    const cluster = clusterWith([cloudNativePg("1.31.0")], forbidden);
+    return (await withRunningCloudNativePg(cluster, settingsWith({ postgresql, operators }))).operators.cloudNativePg
+      .version;
+  };
+  expect([await version(), await version(/deployments/)]).toEqual(["1.31.0", "1.31.4"]);
 });
 
 test.each([

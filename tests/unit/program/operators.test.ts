@@ -68,8 +68,8 @@ describe("settings", () => {
 
   test("refuse a version that is too old, but no newer one", () => {
     expect(problemsWith({ operators: { cloudNativePg: { version: "1.29.1" } } })).toMatch(/at least 1\.30\.0/);
-    const cloudNativePg = { version: "1.31.0", sha256: "0".repeat(64) };
-    expect(problemsWith({ operators: { cloudNativePg }, images: { cloudNativePg: "operator:1.31.0" } })).toBe("");
+    const cloudNativePg = { version: "1.32.0", sha256: "0".repeat(64) };
+    expect(problemsWith({ operators: { cloudNativePg }, images: { cloudNativePg: "operator:1.32.0" } })).toBe("");
   });
 
   test("refuse the default image of another version", () => {

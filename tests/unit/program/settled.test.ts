@@ -2,6 +2,7 @@ import { beforeEach, expect, jest, test } from "@jest/globals";
 import * as pulumi from "@pulumi/pulumi";
 import { untilGone } from "../../../components/postgresql/cloudnative-pg/former.ts";
 import { superviseCluster } from "../../../components/postgresql/cloudnative-pg/settled.ts";
+import { hasNoData } from "../../../components/postgresql/cloudnative-pg/state.ts";
 import { clusterAnswering } from "./cluster.ts";
 
 const logged = jest.spyOn(pulumi.log, "info").mockResolvedValue();
@@ -90,6 +91,44 @@ test("a recovery that fails ends the wait with the error in the Job's log, and s
   const message = await problem();
   expect(message).toContain(`Job ${name} fails: no target backup found`);
   expect(message).toMatch(/config set --path \S+recovery\.nx-postgresql-b\.targetTime.*config rm --path/s);
+});
+
+/** CloudNativePG 1.31 restores in an init container of the server's pod. */
+function restores(container: object, phase = unrecoverable): void {
+  status = { phase, pvcCount: 1, initializingPVC: ["nx-postgresql-b-1"] };
+  const initContainerStatuses = [{ name: "bootstrap-instance", ready: false, ...container }];
+  pods = [{ metadata: { name: "nx-postgresql-b-1" }, status: { phase: "Pending", initContainerStatuses } }];
+  log = '{"level":"error","error":"no target backup found"}';
+}
+const inactive = "Waiting for the instances to become active";
+const running = { running: { startedAt: new Date(start).toISOString() } };
+const failedLate = {
+  terminated: { exitCode: 1, startedAt: "2027-01-01T01:00:00Z", finishedAt: "2027-01-01T02:00:00Z" },
+};
+
+test.each([
+  { restartCount: 1, state: failedLate },
+  { restartCount: 1, state: { waiting: { reason: "CrashLoopBackOff" } } },
+  { restartCount: 2, state: running },
+])("an init container that failed twice ends the wait with its error: %j", async (container) => {
+  restores({ ...container, lastState: failedLate });
+  expect(await problem()).toMatch(/bootstrap-instance .*: no target backup found\nIt has no data yet/);
+});
+
+test.each([
+  ["first", inactive, {}],
+  ["second", unrecoverable, { restartCount: 1, lastState: failedLate }],
+])("the %s attempt of an init container may restore for longer than the deadline", async (_, phase, container) => {
+  const [healthy, end] = [status, polls + 80];
+  restores({ state: running, ...container }, phase);
+  operate = () => void (polls > end && (status = healthy));
+  expect(await problem()).toBe("");
+});
+
+test("a cluster whose pod is starting has no data only while its first volume is being filled", () => {
+  const withClaims = (pvcCount: number, ...initializingPVC: string[]) =>
+    hasNoData({ status: { phase: inactive, pvcCount, initializingPVC } });
+  expect([withClaims(1, "first"), withClaims(1), withClaims(2, "second")]).toEqual([true, false, false]);
 });
 
 test("a server that cannot start ends the wait with the reason of its pod", async () => {

@@ -94,7 +94,7 @@ const archiving = { ...database(), spec: { plugins: [{}] } };
 const givenNamespaces = { cluster: { context: "any", givenNamespaces: true } };
 
 describe.each<[string, Case, RegExp]>([
-  ["CloudNativePG is newer", { now: [cloudNativePg("1.31.0"), plugin("v0.16.0")] }, /1\.31\.0 .*untested/],
+  ["CloudNativePG is newer", { now: [cloudNativePg("1.32.0"), plugin("v0.16.0")] }, /1\.32\.0 .*untested/],
   ["CloudNativePG is older", { now: [cloudNativePg("1.29.1")] }, /has version 1\.29\.1/],
   ["CloudNativePG is 1.30.0", { now: [cloudNativePg("1.30.0")] }, /two primaries/],
   ["CloudNativePG's image has no version", { now: [cloudNativePg("main")] }, /no version in its tag/],

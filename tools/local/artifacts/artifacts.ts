@@ -5,6 +5,7 @@ import { goCommands, monitoringCommands, operatorCommands } from "../images/comm
 import type { Image } from "../images/image.ts";
 import { kubernetesPrograms } from "../images/kubernetes.ts";
 import { images, monitoringImages, operatorImages } from "../images/list.ts";
+import { newestOperatorImages, newestOperatorManifests } from "../images/newest-operators.ts";
 import { nodeFilesystem } from "../images/node.ts";
 import { monitoringManifest, operatorManifests, type OperatorManifest } from "../images/operators.ts";
 import { testClients } from "../images/test-clients.ts";
@@ -12,7 +13,7 @@ import type { PhaseLog, Reporter } from "../report.ts";
 import { cached, entryPath, type Inputs } from "./cache.ts";
 import { installPrograms } from "./conda.ts";
 import { estimatedSeconds } from "./durations.ts";
-import { inTurn } from "./go-cache.ts";
+import { inTurn, withGoCache } from "./go-cache.ts";
 import { buildGo, goInputs, moduleFolder, type GoCommand } from "./go.ts";
 import { packImage } from "./oci.ts";
 import { assemble, projectInputs } from "./rootfs.ts";
@@ -101,6 +102,19 @@ export const buildImages = (
   definitions: readonly Image[],
 ): Promise<ImageArchive[]> => new ArtifactBuilder(cacheDir, {}, report).images(definitions);
 
+const newestCommands = Object.values(newestOperatorManifests).map(({ command }) => command);
+
+/** Builds the newest operators' images, and a directory with their manifests. Only tests use them. */
+export async function buildNewestOperators({ cacheDir, report }: ArtifactOptions) {
+  const builder = new ArtifactBuilder(cacheDir, {}, report);
+  const binaries = await withGoCache(cacheDir, () => builder.binaries(newestCommands));
+  const manifests = manifestsArtifact("newest-operator-manifests", Object.values(newestOperatorManifests));
+  return {
+    images: await builder.images(Object.values(newestOperatorImages), binaries),
+    manifests: await builder.manifests(manifests),
+  };
+}
+
 const commandsOf = ({ operators, monitoring }: Extras): readonly GoCommand[] => [
   ...goCommands,
   ...(operators ? operatorCommands : []),
@@ -136,7 +150,7 @@ function imageArtifact(image: Image): Artifact {
   const project = projectInputs(image.filesystem);
   const inputs = {
     image: image as unknown as Inputs,
-    commands: commandsOf({ operators: true, monitoring: true })
+    commands: [...commandsOf({ operators: true, monitoring: true }), ...newestCommands]
       .filter(({ name }) => contained.includes(name))
       .map(goInputs),
     ...(project !== undefined && { project }),
@@ -193,18 +207,19 @@ class ArtifactBuilder {
 
   commands(): Promise<Binaries> {
     const isBuilt = missingCommands(this.#cacheDir, this.#extras).length === 0;
-    return isBuilt ? this.#commands() : inTurn(() => this.#commands());
+    const build = () => this.binaries(commandsOf(this.#extras)) as Promise<Binaries>;
+    return isBuilt ? build() : inTurn(build);
   }
 
-  async #commands(): Promise<Binaries> {
+  async binaries(commands: readonly GoCommand[]): Promise<Readonly<Record<string, string>>> {
     const paths: Record<string, string> = {};
-    for (const command of commandsOf(this.#extras)) {
+    for (const command of commands) {
       const directory = await this.#ensure(commandArtifact(command), (log, directory) =>
         buildGo(log, this.#cacheDir, command, directory),
       );
       paths[command.name] = path.join(directory, command.name);
     }
-    return paths as Binaries;
+    return paths;
   }
 
   /** A directory with the operators' manifests, as their Go modules contain them. */

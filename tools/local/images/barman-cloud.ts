@@ -1,6 +1,6 @@
 import { type Image, PATH } from "./image.ts";
 
-const PACKAGES = "/usr/local/lib/python3.13/dist-packages";
+export const PACKAGES = "/usr/local/lib/python3.13/dist-packages";
 const TOOL = "/usr/local/lib/barman/tool.py";
 
 const PROGRAMS = [
@@ -16,7 +16,7 @@ export const barmanCloud: Image = {
 };
 
 /** The part that runs beside each PostgreSQL server, with Barman's tools for S3; those for Azure and Google are left out. */
-export const barmanCloudSidecar: Image = {
+export const barmanCloudSidecar = {
   reference: "local.bana/pypi-barman-sidecar:0.14.0",
   upstream: "ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.14.0",
   filesystem: {
@@ -42,4 +42,4 @@ export const barmanCloudSidecar: Image = {
     ],
   },
   config: { user: "26", entrypoint: ["/manager"], env: { PATH, LANG: "C.UTF-8" } },
-};
+} satisfies Image;

@@ -2,7 +2,7 @@ import type { Suite } from "../artifacts/debian.ts";
 import { type Image, PATH, SHELL } from "./image.ts";
 import { POSTGRESQL_EXCLUDES, postgresqlPrograms } from "./postgresql.ts";
 
-const ARCHITECTURE = { x64: "amd64" }[process.arch as string] ?? process.arch;
+export const ARCHITECTURE = { x64: "amd64" }[process.arch as string] ?? process.arch;
 
 /** The operator; also the instance manager that it copies into the pods of its clusters. */
 export const cloudNativePg: Image = {

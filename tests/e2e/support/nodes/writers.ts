@@ -1,4 +1,5 @@
 /** Clients that write to every store while nodes fail: see `writers.mjs`. They run on the control node. */
+import { forWriters, setAll } from "../../../suites/settings.ts";
 import { ApplicationPod } from "../application-pod.ts";
 import { eventually } from "../eventually.ts";
 import { sql } from "../production/cluster.ts";
@@ -11,22 +12,9 @@ export const followers = ["events", "search"] as const;
 export const streams = [...stores, ...followers] as const;
 export type Stream = (typeof streams)[number];
 
-const collection = "search.collections.acknowledged";
-const settings = {
-  'kafka.topics["nx.written"].partitions': 3,
-  "kafka.storage": "5Gi",
-  [`${collection}.documents`]: "public.acknowledged_documents",
-  [`${collection}.fields[0].name`]: "number",
-  [`${collection}.fields[0].type`]: "int64",
-  [`${collection}.changes["public.acknowledged"]`]: "id",
-  // Leaves connections for the search workers.
-  "pgbouncer.defaultPoolSize": 16,
-};
-
 /** Adds the writers' topic and search collection to the stack's configuration. */
 export async function configureWriters(): Promise<void> {
-  const values = Object.entries(settings).map(([path, value]) => `--plaintext=bana-data-layer:${path}=${value}`);
-  await pulumi("config", "set-all", "--path", ...values);
+  await pulumi(...setAll(forWriters));
 }
 
 /** When a write began, which is its id, and when it was acknowledged or arrived. Milliseconds since 1970. */

@@ -13,6 +13,7 @@ export const clientImage = "local.bana/debian-postgresql:17";
 export const servers = 3;
 
 interface Cluster extends KubernetesObject {
+  readonly spec: { readonly probes: { readonly liveness: { readonly isolationCheck: { readonly enabled: boolean } } } };
   readonly status: {
     readonly phase: string;
     readonly currentPrimary: string;

@@ -1,0 +1,32 @@
+/** Settings that suites have from their first update on. */
+
+/** The keys are paths, as `pulumi config set --path` takes them. */
+export type SettingValues = Readonly<Record<string, string | number | boolean>>;
+
+/** The arguments with which Pulumi sets these values. */
+export const setAll = (values: SettingValues): string[] => [
+  ...["config", "set-all", "--path"],
+  ...Object.entries(values).map(([path, value]) => `--plaintext=bana-data-layer:${path}=${value}`),
+];
+
+const collection = "search.collections.acknowledged";
+
+/** The topic and the search collection of the clients in tests/e2e/support/nodes/writers.ts. */
+export const forWriters: SettingValues = {
+  'kafka.topics["nx.written"].partitions': 3,
+  "kafka.storage": "5Gi",
+  [`${collection}.documents`]: "public.acknowledged_documents",
+  [`${collection}.fields[0].name`]: "number",
+  [`${collection}.fields[0].type`]: "int64",
+  [`${collection}.changes["public.acknowledged"]`]: "id",
+  // Leaves connections for the search workers.
+  "pgbouncer.defaultPoolSize": 16,
+};
+
+/** For tests of PostgreSQL alone, which only have to wait for the other stores' replicas. */
+export const fewOtherPods: SettingValues = {
+  "redis.replicasPerMaster": 0,
+  "redis.minReplicasToWrite": 0,
+  "typesense.replicas": 1,
+  "debezium.workers": 1,
+};

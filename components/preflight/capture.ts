@@ -46,7 +46,7 @@ function changedEvents(before: Connector, after: Connector): Finding[] {
   return [
     changed("topic.prefix") &&
       `debezium.topicPrefix: the topics ${topics} will stop, and their consumers will get no error. The new ones below ` +
-        `${after["topic.prefix"] ?? ""} begin with a snapshot, so deletes in between are in no event`,
+        `${after["topic.prefix"] ?? ""} begin with a snapshot, so deletes in between never reach Kafka`,
     changed("decimal.handling.mode") && `debezium.numericFormat: ${form}`,
     !keepsNulls(before) && keepsNulls(after) && nullsInEvents,
     (changedSchemas("value") || changedSchemas("key")) &&
@@ -73,7 +73,7 @@ export async function checkCapture(
   if (lost.length > 0) {
     return [
       refused(
-        `debezium.capture: it no longer has ${lost.join(", ")}, whose changes would be in no event. To go on capturing them: ` +
+        `debezium.capture: it no longer has ${lost.join(", ")}, whose changes would not reach Kafka. To go on capturing them: ` +
           `${appendCommand("debezium.capture", capture.length, lost)}. To stop it: ` +
           appendCommand("debezium.stopCapturing", stopCapturing.length, lost),
       ),

@@ -55,11 +55,8 @@ export function warningOfImages({ images, kafka }: Settings, observed: ObservedO
   );
 }
 
-/**
- * Says which clients are cut off while a step is unfinished, and how to finish or undo it.
- * @param update the command that updates the stack
- */
-export function afterFailedStep(from: TlsMode, to: TlsMode, update: string): string {
+/** Names the clients that cannot connect while a step is unfinished. */
+export function cutOffByStep(from: TlsMode, to: TlsMode): string {
   const typesense = (scheme: string) =>
     `Typesense's clients and the search workers, once Typesense has restarted: shared-config still says ${scheme}`;
   const clients: Partial<Record<`${TlsMode} to ${TlsMode}`, string>> = {
@@ -67,9 +64,17 @@ export function afterFailedStep(from: TlsMode, to: TlsMode, update: string): str
     "required to offered": typesense("https"),
     "offered to off": "clients that use TLS, of each store that has restarted",
   };
+  return `Cut off: ${clients[`${from} to ${to}`] ?? "no client that uses clear text"}.`;
+}
+
+/**
+ * Says which clients are cut off while a step is unfinished, and how to finish or undo it.
+ * @param update the command that updates the stack
+ */
+export function afterFailedStep(from: TlsMode, to: TlsMode, update: string): string {
   return [
     `The step of tls.mode from ${from} to ${to} is unfinished.`,
-    `Cut off: ${clients[`${from} to ${to}`] ?? "no client that uses clear text"}.`,
+    cutOffByStep(from, to),
     `To finish the step, correct the cause and run ${update}.`,
     `To take it back, run ${setCommand("tls.mode", from)}, and then ${update}.`,
   ].join("\n");

@@ -249,7 +249,9 @@ describe("tables whose names are not ASCII", () => {
   test("never share a topic, and PostgreSQL warns of what is lost", async () => {
     expect(await query('create table sale."ảnh" (id int primary key, "tên" text)')).toEqual([
       expect.stringMatching(/^the name of table sale."ảnh" is not ASCII, .* their topic ends with sale.___nh/),
-      expect.stringMatching(/^names of columns of table sale."ảnh" are not ASCII, and are garbled in its events: tên/),
+      expect.stringMatching(
+        /^names of columns of table sale."ảnh" are not ASCII, and are garbled in its events: "tên"/,
+      ),
     ]);
     await query(`insert into sale."ảnh" values (1, 'a')`);
     expect(await read("kafkajs", "sale.___nh", 1)).toMatchObject([{ key: null }]);

@@ -21,7 +21,7 @@ const isHealthy = async (): Promise<boolean> => isReady(await debezium());
 async function status(): Promise<{ code: number; pod: string; problems: string }> {
   const { code, stdout } = await tryLaunch(["status"]);
   const [, pod = ""] = /^pod.*nx-debezium-[0-9a-f]+-.*\n((?: {9}.*\n)*)/m.exec(stdout) ?? [];
-  const [, problems = ""] = /^store.*Debezium,.*\n((?: {9}.*\n)*)/m.exec(stdout) ?? [];
+  const problems = stdout.match(/^\w.*\n {9}Debezium: .*\n(?: {9}.*\n)*/gm)?.join("") ?? "";
   return { code, pod, problems };
 }
 
@@ -95,7 +95,7 @@ test("a notice leaves status green, and ends when its command has sent the table
   await sql(primary, `alter table ${table} add currency text default 'VND'`);
   const { code, problems } = await status();
   expect(code).toBe(0);
-  expect(problems).toContain(`notice: copies of ${table} are out of date`);
+  expect(problems).toMatch(new RegExp(`^notice .*\n.*copies of ${table} are out of date`));
   await sql(primary, /--command '(.*)'/.exec(problems)?.[1] ?? "");
   await eventually(() => expect(events.lines.at(-1)?.after).toEqual({ id: 1, note: "", currency: "VND" }), deadline);
   await captureIsHealthy();
@@ -112,7 +112,7 @@ test("tables that join later are told, and the command that status prints sends 
     await configure(`debezium.capture[${index}]`, name);
   await pulumi("up", "--yes", "--skip-preview");
   const command = "call debezium.send_added_tables()";
-  await checksSay([`has got ${tables.join(", ")}: rows from before are in no event`, command]);
+  await checksSay([`the existing rows of ${tables.join(", ")} have not been sent`, command]);
   await sql(primary, command);
   for (const name of tables) {
     const rows: Running<ChangeEvent> = start("follow", `nx_seller_core.${name}`);
@@ -132,7 +132,7 @@ test("a paused connector is told, and loses nothing when it is resumed", async (
   const problem = "the connector was paused or stopped. Resume it:";
   const command = "exec --namespace nx-search deployment/nx-debezium --container debezium -- curl";
   await checksSay([`${problem} kubectl ${command}`]);
-  const forThisCluster = `${problem} npm run kubectl -- --state ${basename(session().stateDir)} ${command}`;
+  const forThisCluster = `${problem}\n           npm run kubectl -- --state ${basename(session().stateDir)} ${command}`;
   expect(await status()).toMatchObject({ code: 1, problems: expect.stringContaining(forThisCluster) as string });
   await worker("PUT", "/resume");
   await arrived(10);

@@ -201,7 +201,7 @@ test("npm run status reports what somebody has changed or deleted, with a comman
     code: 1,
     stdout: expect.stringMatching(/^object {3}differs {4}Service nx-persistent\/nx-pgbouncer: .*"nobody"/m) as unknown,
   });
-  const repair = /^Objects differ from the stack. Repair them with: (.*pulumi up .*)$/m.exec(stdout)?.[1] ?? "";
+  const repair = /Repair them with:\n +(.*pulumi up .*)$/m.exec(stdout)?.[1] ?? "";
   await user.type(`${repair} --skip-preview`, "npm run status");
   expect((await get<Values>("configmap", files)).data).toEqual(data);
 });

@@ -152,7 +152,9 @@ describe("stores that are broken", () => {
         },
         { timeout: 540, interval: 5 },
       );
-      expect((await tryLaunch(["status"])).stdout).toMatch(/alert {4}firing {5}BanaTypesenseDown\. .*First: kubectl/);
+      expect((await tryLaunch(["status"])).stdout).toMatch(
+        /alert {4}firing {5}BanaTypesenseDown\n.*BanaTypesenseDown is firing.*First:\n +kubectl/s,
+      );
     } finally {
       isFull = false;
       await writing;

@@ -47,7 +47,7 @@ test("status names servers whose certificates are not yet valid, and one update 
   await configure("tls.keyVersion", "2");
   await killedUp(-3, async () => {
     const printed = await status();
-    expect(printed).toMatch(/^store +failing +Typesense.*\n.*the certificate of nx-typesense-0 is not valid before/m);
+    expect(printed).toMatch(/^store +failing +Typesense.*the certificate of nx-typesense-0 is not valid before/ms);
     expect(printed).toMatch(/^tls +invalid.*nx-postgresql-replica-0/m);
   });
   expect(await up()).toMatch(/not valid before.*restarts all servers at once/);

@@ -74,7 +74,7 @@ begin
     select from pg_stat_activity
      where pid = slot.active_pid and substring(query from ' LOGICAL ([0-9A-F]+/[0-9A-F]+)')::pg_lsn > pg_current_wal_lsn()
   ) then
-    return 'Debezium''s position is from another database, and it skips all changes. See docs/change-data-capture.md, "Drop the position"';
+    return 'Debezium''s offset is from another database, and it skips all changes. See docs/change-data-capture.md, "Drop the position"';
   end if;
 
   select listed.name, a.pid, a.backend_type into awaited

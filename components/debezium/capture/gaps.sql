@@ -52,9 +52,9 @@ begin
     return;
   elsif starts > 0 then
     -- That snapshot has sent all rows.
-    insert into debezium.lost_slot (cause) values ('Debezium had no position, or that of an interrupted snapshot, and read all tables anew');
+    insert into debezium.lost_slot (cause) values ('Debezium had no offset, or its first snapshot was interrupted, so it read all tables again');
   elsif prefix <> former.prefix then
-    perform debezium.note_gap(format('Debezium took up a position of the topics %s.* from another time or database', prefix));
+    perform debezium.note_gap(format('Debezium resumed the topics %s.* from an offset that is old or from another database', prefix));
   -- A blocking snapshot stored the end of the WAL as the position until 3.2.2: https://issues.redhat.com/browse/DBZ-9337
   elsif former.is_blocking and former.version !~ '^(3\.([3-9]|\d\d)|[4-9])\.' then
     perform debezium.note_gap('Debezium restarted during a blocking snapshot, and may have skipped changes');
@@ -80,9 +80,8 @@ create or replace function debezium.problems_of_gaps() returns setof text
     union all
     select g.id, t.id::text from debezium.lost_slot g left join captured t on true where g.tables is null
   )
-  (select format('at %s %s. Deletes in %s may be in no event, and consumers that do not follow docs/events.md, "Keep a copy", discard rows'
-                 ' that are sent again. Let consumers read to the end and empty their copies of these tables. Then send the rows and'
-                 ' dismiss this: %s',
+  (select format('at %s, %s. Deletes in %s may never have reached Kafka. First let consumers read to the end and empty their copies of'
+                 ' these tables (docs/events.md, "Keep a copy"). Then send the rows again and close this gap: %s',
                  g.noticed::timestamptz(0), g.cause,
                  case when g.tables is null then 'all captured tables' else 'the tables' end
                    || coalesce(' (' || debezium.listed(array_agg(c.name)) || ')', ''),
@@ -90,7 +89,7 @@ create or replace function debezium.problems_of_gaps() returns setof text
                    'call debezium.send_tables(variadic debezium.lost_tables(%1$s)); delete from debezium.lost_slot where id = %1$s', g.id)))
      from debezium.lost_slot g join concerned c on c.id = g.id group by g.id order by g.id)
   union all
-  select 'Debezium has started without a position, and has not read all captured tables yet' where debezium.unnoticed_starts() > 0
+  select 'Debezium has started without an offset, and has not read all captured tables yet' where debezium.unnoticed_starts() > 0
 $$;
 
 grant select on debezium.snapshot_start to :"cdc_user";

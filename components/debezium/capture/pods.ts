@@ -31,6 +31,9 @@ const unprepared = `select 'the database is not prepared for change data capture
   'kubectl delete job --namespace ${captureInit.namespace} ${job} && pulumi up --refresh --run-program'
   where to_regnamespace('debezium') is null`;
 
+/** A table's name can contain a line break, which must not begin another message. */
+const oneLine = "replace(message, chr(10), chr(92) || 'n')";
+
 /** Prints the notices and problems on the database's side, in a pod with a superuser's psql. */
 export const databaseCheck = (database: string): string[] => [
   ...psql,
@@ -38,6 +41,9 @@ export const databaseCheck = (database: string): string[] => [
   ...["--set=VERBOSITY=terse", "--set=ON_ERROR_STOP=1", `--command=${unprepared}`],
   "--command=set default_transaction_isolation = 'read committed'",
   "--command=call debezium.await_new_reader()",
-  `--command=select '${noticePrefix}' || debezium.notices()`,
-  ...["--command=select * from debezium.problems()", "--command=call debezium.fail_on_problems()"],
+  `--command=select '${noticePrefix}' || ${oneLine} from debezium.notices() message`,
+  // The session remembers whether a problem was printed, because a second search would take seconds with thousands of tables.
+  "--command=set debezium.has_problems = off",
+  `--command=select ${oneLine} from debezium.problems() message where set_config('debezium.has_problems', 'on', false) = 'on'`,
+  "--command=do $$ begin if current_setting('debezium.has_problems')::boolean then raise 'change data capture has problems'; end if; end $$",
 ];

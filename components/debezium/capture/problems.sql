@@ -73,8 +73,8 @@ begin
     return next format('the replication slot %s fell further behind than max_slot_wal_keep_size (%s) and is lost. Repair it: %s',
       declared.slot, current_setting('max_slot_wal_keep_size'), repair);
   elsif not slot.failover then
-    return next format('the replication slot %s was dropped, and Debezium created another. The heartbeat replaces it within seconds;'
-      ' if this line stays, a transaction runs for long, or: %s', declared.slot, repair);
+    return next format('the replication slot %s was dropped, and Debezium created another. The heartbeat replaces it within seconds,'
+      ' unless a long transaction is open. If this message stays without such a transaction, repair the slot: %s', declared.slot, repair);
   end if;
   select setting::bigint * 1024 * 1024 into kept from pg_settings where name = 'max_slot_wal_keep_size' and setting <> '-1';
   if slot.safe_wal_size < kept / 2 then
@@ -96,7 +96,7 @@ begin
   select string_agg(oid::regtype::text, ', ' order by oid::regtype::text) into names
     from pg_type t where typtype = 'e' and not exists (select from pg_enum where enumtypid = t.oid);
   if names is not null and debezium.known_version() >= '{3,7}' is not true then
-    return next format('the enum %s has no labels, at which Debezium cannot start. Add one (alter type ... add value ...) or drop the type',
+    return next format('the enum %s has no labels, so Debezium cannot start. Add a label (alter type ... add value ...) or drop the type',
       names);
   end if;
 
@@ -115,12 +115,3 @@ create or replace function debezium.open_gaps() returns bigint
   select count(*) from (select debezium.problems_of_gaps() union all select debezium.problems_of_requests()) problem
 $$;
 grant execute on function debezium.open_gaps to pg_monitor;
-
--- Ends psql with an error if there is a problem.
-create or replace procedure debezium.fail_on_problems()
-  language plpgsql set search_path = pg_catalog, pg_temp as $$
-begin
-  if exists (select from debezium.problems()) then
-    raise 'change data capture has problems';
-  end if;
-end $$;

@@ -61,9 +61,10 @@ create or replace function debezium.problems_of_requests() returns setof text
   language sql stable set search_path = pg_catalog, pg_temp as $$
   select format(
            case reported
-             when 'held' then 'change data capture has got %1$s: rows from before are in no event. When no update runs, send them: %2$s'
-             when 'paused' then 'a signal has paused the sending of %1$s. Go on with the signal resume-snapshot'
-             when 'failed' then 'sending %1$s has failed (%3$s times), and is repeated at %4$s. See why: kubectl logs --namespace nx-search'
+             when 'held' then 'the existing rows of %1$s have not been sent to Kafka. This happens when a table is added to change data'
+               ' capture, or when its snapshot is stopped. When no update is running, send the rows: %2$s'
+             when 'paused' then 'a signal has paused the sending of %1$s. To continue, send the signal resume-snapshot'
+             when 'failed' then 'sending %1$s has failed (%3$s times), and will be retried at %4$s. See why: kubectl logs --namespace nx-search'
                ' --selector app.kubernetes.io/name=debezium --tail=1000 | grep -A 3 -E ''ERROR|WARN.*napshot''. To give up: %5$s'
              else 'rows of %1$s are being sent, which needs no action'
            end,

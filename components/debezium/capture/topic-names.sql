@@ -62,7 +62,7 @@ begin
   end if;
   return query
     select false, format('names of columns of table %s are not ASCII, and are garbled in its events: %s. Rename them', table_id,
-                         string_agg(attname, ', ' order by attnum))
+                         string_agg(quote_ident(attname), ', ' order by attnum))
       from pg_attribute where attrelid = table_id and attnum > 0 and not attisdropped and attname !~ '^[\x01-\x7f]*$' having count(*) > 0;
 end $$;
 

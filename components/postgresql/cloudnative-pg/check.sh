@@ -65,7 +65,7 @@ for replica in $replicas; do
     problem "${replica%/*} could not be asked for its copy of Debezium's slot: $(printf '%s' "$copied" | tr '\n' ' ')"
   elif [ "$copied" != 1 ]; then
     problem "${replica%/*} has no usable copy of Debezium's slot: if it became the primary now, changes would" \
-      "be in no event. It takes a minute or two after a switchover or a new start; if this line stays:" \
+      "be missing from Kafka. The copy takes a minute or two after a switchover or a new start; if this line stays:" \
       "kubectl logs --namespace nx-persistent ${replica%/*} --container postgres --tail=100"
   fi
 done

@@ -68,7 +68,7 @@ describe("while the object store is away", () => {
 
   test("npm run status says it too, and the command that shows the cause", async () => {
     const { code, stdout } = await tryLaunch(["status"]);
-    expect(stdout).toMatch(/WAL is not archived since .*--container plugin-barman-cloud/);
+    expect(stdout).toMatch(/WAL is not archived since .*\n.*--container plugin-barman-cloud/);
     for (const store of ["Redis", "Typesense"]) expect(stdout).toContain(`${store}: the last backup failed`);
     expect(code).toBe(1);
   });

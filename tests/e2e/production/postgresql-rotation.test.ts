@@ -85,7 +85,7 @@ describe("rotating the passwords of all roles in one update", () => {
     await sql(`alter role ${user} password 'changed by hand'`);
     const { code, stdout } = await tryLaunch(["status"]);
     expect(code).toBe(1);
-    await paste(/kubectl annotate secret .*/.exec(stdout)?.[0] ?? "false");
+    await paste(`kubectl ${/annotate secret .*/.exec(stdout)?.[0] ?? "has no such command"}`);
     await eventually(async () => query(client, await operator(hosts.pgbouncer), "select 1"));
     expect(await isRefused()).toBe(false);
   });

@@ -53,7 +53,7 @@ async function upgrade(): Promise<void> {
 
 async function moveReplica(): Promise<void> {
   const { stdout } = await tryLaunch(["status"]);
-  const command = /Move a replica: .* (drain .*)/.exec(stdout)?.[1];
+  const command = /Move a replica:\n.* (drain .*)/.exec(stdout)?.[1];
   if (command === undefined) throw new Error(`status does not free the primary's drain:\n${stdout}`);
   await kubectl(command.split(" "));
 }

@@ -93,7 +93,7 @@ const stalls: readonly Stall[] = [
   {
     link: "Typesense refuses writes",
     stop: () => cutOff("nx-search", "nx-typesense-1", "nx-typesense-2"),
-    says: [afterKafka, /^search +failing .*\n.*Typesense/m],
+    says: [afterKafka, /^search +failing +([^:]+):[^]*^ +\1: .*Typesense/m],
     alerts: [search],
   },
   {

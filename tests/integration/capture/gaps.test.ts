@@ -38,7 +38,7 @@ test.each([
   ["made logged", "create unlogged table sale.logged as select 1; alter table sale.logged set logged", "sale.logged"],
 ])("a table that is %s waits for its rows to be sent", (_, statements, table) => {
   asApplication(statements);
-  expect(problems()).toMatch(new RegExp(`^change data capture has got ${table}: .*send_added_tables\\(\\)'$`));
+  expect(problems()).toMatch(new RegExp(`^the existing rows of ${table} have .*send_added_tables\\(\\)'$`));
   primary.sql("call debezium.send_added_tables()");
   expect(problems()).toBe(`rows of ${table} are being sent, which needs no action`);
 });
@@ -47,16 +47,16 @@ test("a table that takes the place of another can hide deletes", () => {
   asApplication(
     "insert into sale.orders values (1); create table finance.orders (id int primary key); drop table sale.orders; alter table finance.orders set schema sale",
   );
-  expect(problems()).toContain("Deletes in the tables (sale.orders) may be in no event");
+  expect(problems()).toContain("Deletes in the tables (sale.orders) may never have reached Kafka");
 });
 
 test("a schema that is captured for the second time can hide deletes", () => {
   database.prepareCapture("public sale finance");
-  expect(problems()).toMatch(/^change data capture has got finance.fees: [^\n]*$/);
+  expect(problems()).toMatch(/^the existing rows of finance.fees have [^\n]*$/);
   database.prepareCapture();
   expect(problems()).toBe("");
   database.prepareCapture("public sale finance");
-  expect(problems()).toContain("Deletes in the tables (finance.fees) may be in no event");
+  expect(problems()).toContain("Deletes in the tables (finance.fees) may never have reached Kafka");
   database.prepareCapture();
 });
 
@@ -123,7 +123,7 @@ test("a signal with a surrogate key ends no gap", () => {
   );
   signal({ "data-collections": ["sale.late"], "surrogate-key": "shop" });
   primary.sql("select debezium.signal_next()");
-  expect(problems()).toContain("change data capture has got sale.late");
+  expect(problems()).toContain("the existing rows of sale.late");
 });
 
 test("a table with a deferrable key can be updated", () => {
@@ -154,7 +154,7 @@ test("a schema that is dropped and made again is published, and one that takes i
   asApplication(`set client_min_messages = warning; create schema next create table again (id int); insert into next.again values (1);
                  drop schema sale cascade; alter schema next rename to sale; update sale.again set id = 2`);
   expect(primary.sql(isCaptured)).toBe("t");
-  expect(problems()).toContain("Deletes in the tables (sale.again) may be in no event");
+  expect(problems()).toContain("Deletes in the tables (sale.again) may never have reached Kafka");
   asApplication("create table sale.orders (id int primary key); create table sale.notes (note text)");
 });
 
@@ -174,7 +174,7 @@ test.each([
   [
     "an added table",
     "insert into debezium.added_table values ('sale.notes'::regclass)",
-    /^change data capture has got sale.notes:/,
+    /^the existing rows of sale.notes have/,
   ],
 ])("what is pending in a database of 0.5.0 comes over: %s", (_, statement, expected) => {
   run("set client_min_messages = warning; drop schema debezium cascade");

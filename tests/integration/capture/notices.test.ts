@@ -57,7 +57,7 @@ describe.each(Object.entries(layouts))("%s", (_, layout) => {
     "with rows gets a gap after: %s",
     async (statements) => {
       await migrate(`${create}; ${fill}; ${statements}`);
-      expect(await problems()).toEqual([expect.stringContaining("Deletes in the tables (sale.t) may be")]);
+      expect(await problems()).toEqual([expect.stringContaining("Deletes in the tables (sale.t) may never")]);
     },
   );
 

@@ -160,7 +160,7 @@ test.each([
 });
 
 test.each([
-  ["without an offset", "shop", true, [expect.stringContaining("read all tables anew")]],
+  ["without an offset", "shop", true, [expect.stringContaining("read all tables again")]],
   ["with the offset of other topics", "former", false, [expect.stringContaining("the topics former.*")]],
   ["with new topics and their first snapshot", "new", true, []],
 ])("a start %s", async (_, prefix, readsAll, expected) => {

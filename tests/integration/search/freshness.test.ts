@@ -106,9 +106,9 @@ test("a schema that has left the publication is not fresh, and its repair leaves
   // Without the trigger that stands in for Debezium.
   primary.sql("set session_replication_role = replica; insert into sale.items values (1, 'missed')");
   search.database.prepareCapture();
-  expect(problems()).toContain("sale.items: rows from before are in no event");
+  expect(problems()).toContain("the existing rows of sale.items have not been sent");
   await soon(async () => expect(await search.documents("items")).toEqual({ 1: { name: "missed" } }));
-  expect(problems()).toMatch(/Deletes in the tables \(sale.items\) may be in no event/);
+  expect(problems()).toMatch(/Deletes in the tables \(sale.items\) may never have reached Kafka/);
   primary.sql("delete from debezium.added_table; delete from debezium.lost_slot");
   await soon(() => expect(check()).toEqual({ code: 0, output: "" }));
 });

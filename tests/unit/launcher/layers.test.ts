@@ -95,7 +95,11 @@ test("a stopped cluster is not the only hint beside another layer", () => {
   copy.state("context-kind-kind", { "pulumi/stack": "local\n" });
   copy.state("local", { "node.json": "{}" });
   const others = "Start it with: npm start\nOther data layers:\n  npm run status -- --context kind-kind\n";
-  expect(copy.run("status")).toEqual({ status: 1, stdout: `cluster  stopped\n${others}`, stderr: "" });
+  expect(copy.run("status")).toEqual({
+    status: 1,
+    stdout: `cluster  stopped\n${others}The data layer is NOT running.\n`,
+    stderr: "",
+  });
   expect(copy.run("connect", ["postgres"])).toMatchObject({
     status: 1,
     stderr: `The embedded cluster is not running. ${others}`,

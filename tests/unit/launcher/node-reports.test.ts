@@ -3,6 +3,8 @@ import type { V1Node } from "@kubernetes/client-node";
 import { LostPods } from "../../../tools/launcher/status/pods-on-lost-nodes.ts";
 import { nodeReport } from "../../../tools/launcher/status/node-reports.ts";
 import type { Pod } from "../../../tools/launcher/status/pod-lines.ts";
+import { hasFailure } from "../../../tools/launcher/status/report.ts";
+import { summary } from "../../../tools/launcher/status/summary.ts";
 import { clusterWith } from "../program/cluster.ts";
 
 const namespace = "nx-broker";
@@ -28,29 +30,32 @@ const postgresql = (nodes: string) =>
 const hints = { kubectl: "kubectl", update: "pulumi up" };
 
 function report(nodes: readonly V1Node[], ...stores: readonly Pod[][]): string {
-  const { lines, isWell } = nodeReport(nodes, stores.flat(), hints, true);
-  return [...lines, isWell ? "well" : "failing"].join("\n");
+  const { lines, problems } = nodeReport(nodes, stores.flat(), hints, true);
+  const blocks = summary(problems).split("\n").slice(1, -2);
+  return [...lines, ...blocks, hasFailure(problems) ? "failing" : "well"].join("\n");
 }
 
 describe("a node that is away", () => {
   test("is told with what it means for each store", () => {
     const text = report([lost("a"), b, c], postgresql("abc"), pods("nx-kafka", "aab"), pods("nx-typesense", "a"));
     expect(text).toMatch(
-      /^node +lost +a in zone a\n +its pods: nx-postgresql-0, nx-kafka-0, nx-kafka-1, nx-typesense-0/,
+      /^node +lost +a in zone a\nFAILURE +A node is lost\n +Pods on a: nx-postgresql-0, nx-kafka-0, nx-kafka-1, nx-typesense-0/,
     );
     expect(text).toContain("PostgreSQL (nx-postgresql) lacks 1 of 3 pods: the others take over");
     expect(text).toContain("Kafka lacks 2 of 3 pods: too many");
-    expect(text).toMatch(/Typesense lacks 1 of 1 pods: it is unavailable\n.*\nfailing$/);
+    expect(text).toMatch(/Typesense lacks 1 of 1 pods: it is unavailable\n.*\n.*#a-lost-node\nfailing$/);
   });
 
   test("takes keys with it if all six pods of Redis are masters", () => {
-    const { lines } = nodeReport([lost("a"), b, c], pods("nx-redis", "aabbcc"), hints, false);
-    expect(lines.join()).toContain("Redis lacks 2 of 6 pods: their keys are unavailable");
+    const { problems } = nodeReport([lost("a"), b, c], pods("nx-redis", "aabbcc"), hints, false);
+    expect(summary(problems)).toContain("Redis lacks 2 of 6 pods: their keys are unavailable");
   });
 
   test("is told while pods wait for it", () => {
     const kafka = pods("nx-kafka", "-bc");
-    expect(report([lost("a"), b, c], kafka)).toMatch(/^node +lost +a.*\n +waiting for a node: nx-kafka-0/);
+    expect(report([lost("a"), b, c], kafka)).toMatch(
+      /^node +lost +a.*\n.*\n +Waiting for a node such as a: nx-kafka-0/,
+    );
     expect(report([{ ...a, spec: { unschedulable: true } }, b, c], kafka)).toContain("kubectl uncordon a");
   });
 
@@ -69,7 +74,9 @@ describe("with all of PostgreSQL's nodes cordoned", () => {
 
   test("the replica that can use the new node must move", () => {
     const nodes = [...old, node("d", "c")];
-    expect(report(nodes, instances("abc"))).toMatch(/cannot end\n.*kubectl drain c .*instanceRole=replica\nfailing$/);
+    expect(report(nodes, instances("abc"))).toMatch(
+      /Move a replica:\n +kubectl drain c .*instanceRole=replica\n.*\nfailing$/,
+    );
     expect(report(nodes, instances("abd"))).toBe("well");
   });
 
@@ -98,14 +105,12 @@ describe("a single point of failure", () => {
     const labels = { pool: "default" };
     const alone = operator("d").map((pod) => ({ ...pod, spec: { nodeName: "d", nodeSelector: labels } }));
     expect(report([a, b, c, { metadata: { name: "d", labels } }], postgresql("abc"), alone)).toMatch(
-      /critical +d: .*\n.*needs a second node/,
+      /critical +d: .*\nWarning .*needs a second node/s,
     );
   });
 
   test.each(["nx-postgresql-pooler", "nx-postgresql-pooler-session"])("can be the node with all pods of %s", (name) => {
-    expect(report([a, b, c], postgresql("abc"), pods(`${name}-6c94`, "bb"))).toContain(
-      `b: it has all pods of ${name},`,
-    );
+    expect(report([a, b, c], postgresql("abc"), pods(`${name}-6c94`, "bb"))).toContain(`b has all pods of ${name},`);
   });
 
   test("can be a zone", () => {
@@ -113,7 +118,9 @@ describe("a single point of failure", () => {
   });
 
   test("is no failure in a pool of two nodes, whatever other nodes there are", () => {
-    expect(report([a, b, { metadata: { name: "other" } }], postgresql("aab"))).toMatch(/needs a third node.*\nwell$/);
+    expect(report([a, b, { metadata: { name: "other" } }], postgresql("aab"))).toMatch(
+      /\nWarning .*needs a third node.*\nwell$/s,
+    );
   });
 
   test("is not told on one node, in one zone, or in staging", () => {

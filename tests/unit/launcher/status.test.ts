@@ -1,4 +1,5 @@
 import { beforeEach, expect, jest, test } from "@jest/globals";
+import { stripVTControlCharacters } from "node:util";
 import { modeAnnotation } from "../../../components/contract/tls.ts";
 import { clusterWith, type TestObject } from "../program/cluster.ts";
 
@@ -42,7 +43,9 @@ async function status(forbidden: RegExp, has: readonly TestObject[] = objects): 
   const log = jest.spyOn(console, "log").mockReturnValue();
   try {
     expect(await statusCommand({ name: "any", context: "bana-staging", stack: "staging" })).toBe(1);
-    return log.mock.calls.join("\n");
+    const printed = stripVTControlCharacters(log.mock.calls.join("\n"));
+    expect(printed).toMatch(/\nThe data layer is NOT healthy: \d+ failures?.*$/);
+    return printed;
   } finally {
     log.mockRestore();
   }
@@ -80,7 +83,8 @@ const probe = (lastTimestamp: string) => event("probe", { message: "probe failed
 test("a lost node comes first, and its pods have no events", async () => {
   const node = { apiVersion: "v1", kind: "Node", metadata: { name: "w1" }, status: { conditions: [unready] } };
   const printed = await status(/^$/, [node, scheduled, probe("2026-01-01T12:00:00Z")]);
-  expect(printed).toMatch(/^cluster .*\nnode +lost +w1, since 2026-01-01T12:00:00Z\n +its pods: nx-redis-0\n/);
+  expect(printed).toMatch(/^cluster .*\nnode +lost +w1, since 2026-01-01T12:00:00Z\n/);
+  expect(printed.slice(printed.indexOf("FAILURE"))).toMatch(/^FAILURE +A node is lost.*\n +Pods on w1: nx-redis-0\n/);
   expect(printed).toMatch(/^pod +lost +nx-broker\/nx-redis-0\nstore/m);
 });
 

@@ -1,6 +1,7 @@
 import { expect, test } from "@jest/globals";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { runbook } from "../../../tools/launcher/status/runbook.ts";
 
 const project = path.resolve(import.meta.dirname, "../../..");
 
@@ -50,6 +51,11 @@ test("the sections that messages and comments name exist", () => {
   expect(named.length).toBeGreaterThan(5);
   const missing = named.filter(([, page = "", title = ""]) => !leadsTo(page, title)).map(([text]) => text);
   expect(missing).toEqual([]);
+});
+
+test("the sections that `npm run status` links to exist", () => {
+  const links = Object.values(runbook).map((link) => link.split("#"));
+  expect(links.filter(([page = "", anchor = ""]) => !titlesOf(page).map(anchorOf).includes(anchor))).toEqual([]);
 });
 
 /** Pages and sections that the messages of released versions name. Deployed stacks still print them: only add to this. */

@@ -50,7 +50,10 @@ The exit code is 1 for an invalid setting or a violation.
 
 Reports whether the cluster's servers and pods are ready, whether each store passes its own check, what operators say about
 their objects, which alerts fire ("npm start -- --monitoring"), and which objects differ from what the stack declares:
-missing ones, and changed ones with the changed fields. Exits with 1 if anything is wrong, and names the command that helps. "npm start" repairs objects that differ.
+missing ones, and changed ones with the changed fields. "npm start" repairs objects that differ.
+
+Each problem is then listed with its fix and a link to the runbook, and the last line is the verdict. Exits with 1 if there is
+a failure. Warnings and notices do not change the exit code.
 
   --context NAME   the data layer in this context of your kubeconfig, with the kubectl on PATH. A stack in your own Pulumi
                    backend is found by the context in its Pulumi.STACK.yaml, and read with the pulumi on PATH

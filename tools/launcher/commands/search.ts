@@ -4,6 +4,7 @@ import { commands } from "../../../components/search/worker/report.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { commandsFor, type Target } from "../pulumi/target.ts";
+import type { SearchAnswer } from "../status/search-report.ts";
 import { passThrough } from "../terminal/pass-through.ts";
 import { print } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
@@ -41,21 +42,18 @@ export async function searchCommand(target: Target, args: readonly string[]): Pr
   if (found.code !== 0) throw new Error(found.stderr.trim());
   if (found.stdout.trim() === "") throw new Error("This data layer has no search.collections. See docs/search.md");
   if (isRequest) return passThrough(program, [...cluster, ...inWorker(anyWorker, ...args)], env);
-  const { lines, isWell } = await searchStatus(target, kubectl);
-  for (const line of lines) print(line);
+  const { text, isWell } = await askWorker(kubectl);
+  for (const line of text.split("\n"))
+    print(commandsFor(target, line.startsWith(" ") ? `         ${line.trim()}` : `search   ${line}`));
   return isWell ? 0 : 1;
 }
 
-/** A line for each collection, and its problems below it. */
-export async function searchStatus(target: Target, { program, cluster, env }: Kubectl, pod = anyWorker) {
+export async function askWorker({ program, cluster, env }: Kubectl, pod = anyWorker): Promise<SearchAnswer> {
   const { code, stdout, stderr } = await run({
     argv: [program, ...cluster, ...inWorker(pod, "status")],
     env,
     timeoutMs: 30_000,
   });
-  const answer = stdout.trimEnd() || `failing    no worker answers: ${stderr.trim().split("\n")[0]}`;
-  const lines = answer
-    .split("\n")
-    .map((line) => (line.startsWith(" ") ? `         ${line.trim()}` : `search   ${line}`));
-  return { lines: lines.map((line) => commandsFor(target, line)), isWell: code === 0 };
+  const text = stdout.trimEnd() || `failing    no worker answers: ${stderr.trim().split("\n")[0]}`;
+  return { text, isWell: code === 0 };
 }

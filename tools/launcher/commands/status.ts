@@ -3,37 +3,49 @@ import { openClusterApi, type ClusterApi, type List } from "../../../components/
 import { hostAndPort } from "../../../components/contract/address.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
 import { drillName } from "../../../components/postgresql/cloudnative-pg/endpoints.ts";
-import { namespace as postgresql } from "../../../components/postgresql/cloudnative-pg/names.ts";
 import { searchWorkers } from "../../../components/search/endpoint.ts";
 import { workers } from "../../../components/search/pods.ts";
 import { status } from "../../local/index.ts";
-import { drillReport } from "../backups/drill.ts";
-import { jobReports, jobStores } from "../backups/jobs.ts";
-import { readJobBackups, readJobObjects } from "../backups/read.ts";
+import { jobStores } from "../backups/jobs.ts";
 import { verifyServers, type Served } from "../status/certificates.ts";
 import type { FailedProbe } from "../status/failed-probes.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { volumeProblems } from "../status/log-volumes.ts";
 import { LostPods } from "../status/pods-on-lost-nodes.ts";
 import { nodeReport } from "../status/node-reports.ts";
-import { operatedObjectReports } from "../status/operated-objects.ts";
-import { type EndpointSlice, operatorReports, type PostgresqlCluster } from "../status/operator-reports.ts";
-import { isFine, type Pod, podLines, withoutRetried } from "../status/pod-lines.ts";
+import type { EndpointSlice } from "../status/operator-reports.ts";
+import { type Pod, podLines, podProblems, withoutRetried } from "../status/pod-lines.ts";
 import { firingAlerts } from "../status/prometheus.ts";
-import { check, failure, joined, problems, type Report } from "../status/report.ts";
-import { type ChoosePod, isNotice, problemsOf } from "../status/store-checks.ts";
+import { clusterChecks, driftChecks, endpointSlice, list } from "../status/cluster-checks.ts";
+import { generalKind } from "../status/headlines.ts";
+import { problemFrom } from "../status/messages.ts";
+import {
+  check,
+  failedCheck,
+  failure,
+  hasFailure,
+  joined,
+  notice,
+  reported,
+  row,
+  unchecked,
+  warning,
+  type Problem,
+  type Report,
+} from "../status/report.ts";
+import { runbook } from "../status/runbook.ts";
+import { searchReport } from "../status/search-report.ts";
+import { summary } from "../status/summary.ts";
+import { problemsOf } from "../status/store-checks.ts";
 import { tlsReport } from "../status/tls.ts";
 import { declaredObjects } from "../drift/declared.ts";
-import { driftLines, findDrift } from "../drift/drift.ts";
-import { unreadyWorkloads } from "../drift/workloads.ts";
 import { deployedTarget, otherLayers } from "../pulumi/layers.ts";
 import { hasMonitoring } from "../pulumi/monitoring.ts";
-import { watchedNamespaces } from "../pulumi/stack.ts";
 import { clusterOf, connectionsIn, deployedStack, reporterOf, type DeployedStack } from "../pulumi/stores.ts";
 import { commandsFor, kubectlHint, startHint, stateDirectory, type Target } from "../pulumi/target.ts";
 import { print } from "../terminal/print.ts";
 import { kubectlFor } from "./connect.ts";
-import { anyWorker, searchStatus } from "./search.ts";
+import { anyWorker, askWorker } from "./search.ts";
 
 /**
  * `npm run status`: exit code 0 if the cluster runs, all pods are ready or completed, no object differs from the stack,
@@ -43,52 +55,42 @@ export async function statusCommand(given: Target): Promise<number> {
   const target = deployedTarget(given);
   if (!(await isClusterRunning(target))) {
     print(`Start it with: ${startHint(target)}${otherLayers(target, "status")}`);
+    print("The data layer is NOT running.");
     return 1;
   }
   const api = openClusterApi(clusterOf(target));
   const { lost, ...pods } = await podReport(target, api).catch((error: unknown) => ({
-    ...failure("pods", error),
+    ...unchecked("pods", error),
     lost: new LostPods([], []),
   }));
-  const arePodsFine = show(pods);
-  const deployed = await deployedStack(target).catch((error: unknown) => void show(failure("stack", error)));
+  const problems: Problem[] = [];
+  const show = (report: Report) => {
+    for (const line of report.lines) print(line);
+    problems.push(...report.problems);
+  };
+  show(pods);
+  const deployed = await deployedStack(target).catch((error: unknown) => void show(unchecked("stack", error)));
   if (deployed && declaredObjects(deployed.stack.state).length === 0) {
     print(`The data layer is not deployed. Deploy it with: ${startHint(target)}`);
     return 1;
   }
   for (const { pid, hostname, timestamp } of deployed?.locks ?? []) {
-    print(`stack    updating   process ${pid} on ${hostname}, since ${timestamp}: objects may differ meanwhile`);
+    const holder = `process ${pid} on ${hostname}, since ${timestamp}`;
+    const details = [`The stack is locked by ${holder}. Objects may differ from the stack until the update ends.`];
+    show(reported(row("stack", "updating", holder), notice("An update is running", details, runbook.update)));
   }
   const reports = await reporterOf(target).phase("Checking the data layer", () =>
     Promise.all([
       ...(deployed ? storeChecks(target, api, deployed, lost) : [check("tls", () => tlsReport(target, api))]),
-      ...clusterChecks(target, api),
+      ...clusterChecks(target, api, lost),
+      check("alert", async () => (hasMonitoring(target) ? firingAlerts(await kubectlFor(target)) : joined([]))),
       ...(deployed ? driftChecks(target, api, deployed) : []),
     ]),
   );
-  const { lines, isWell } = joined(reports);
-  return show({ lines: lines.map((line) => lost.correct(line)), isWell }) && arePodsFine && deployed ? 0 : 1;
+  show(joined(reports));
+  console.log(summary(problems, process.stdout.isTTY ? process.stdout.columns : undefined));
+  return hasFailure(problems) ? 1 : 0;
 }
-
-/** @returns whether all is well */
-function show(...reports: readonly Report[]): boolean {
-  const { lines, isWell } = joined(reports);
-  for (const line of lines) print(line);
-  return isWell;
-}
-
-/** The objects of a kind, and a report of the namespaces that could not be read. */
-async function list<T>({ context }: Target, api: ClusterApi, kind: { apiVersion: string; kind: string }, part: string) {
-  // The user's cluster has pods of others too.
-  const scopes = context === undefined ? [undefined] : watchedNamespaces;
-  const answers = await Promise.allSettled(scopes.map((namespace) => api.list<T>(kind, namespace)));
-  return {
-    items: answers.flatMap((answer) => (answer.status === "fulfilled" ? answer.value : [])),
-    unread: joined(answers.flatMap((answer) => (answer.status === "rejected" ? failure(part, answer.reason) : []))),
-  };
-}
-
-const endpointSlice = { apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice" };
 
 /** The nodes come first: a lost one explains most of what follows. */
 async function podReport(target: Target, api: ClusterApi): Promise<Report & { readonly lost: LostPods }> {
@@ -100,47 +102,54 @@ async function podReport(target: Target, api: ClusterApi): Promise<Report & { re
   ]);
   const lost = new LostPods(known?.items ?? [], pods.items);
   const hasRedisReplicas = Number(redis?.data?.["replicas-per-master"]) > 0;
+  const kubectl = kubectlHint(target);
   // A user with rights only in the layer's namespaces still gets a verdict on the rest.
   const nodes = known
-    ? nodeReport(known.items, pods.items, { kubectl: kubectlHint(target), update: startHint(target) }, hasRedisReplicas)
-    : {
-        lines: [`nodes    unknown    they could not be listed. See why: ${kubectlHint(target)} get nodes`],
-        isWell: true,
-      };
+    ? nodeReport(known.items, pods.items, { kubectl, update: startHint(target) }, hasRedisReplicas)
+    : reported(
+        row("nodes", "unknown", "they could not be listed"),
+        warning(
+          "The nodes could not be listed",
+          ["Lost nodes and the placement of pods were not checked. See why:", { command: `${kubectl} get nodes` }],
+          runbook.lostNode,
+        ),
+      );
   const current = withoutRetried(pods.items);
   const lines = podLines(current, events.items, keptJobs, (pod) => lost.has(pod));
-  const isWell = current.every((pod) => isFine(pod, keptJobs));
-  return { ...joined([nodes, { lines, isWell }, pods.unread, events.unread]), lost };
+  const problems = podProblems(current, keptJobs, kubectl);
+  return { ...joined([nodes, { lines, problems }, pods.unread, events.unread]), lost };
 }
 
 function storeChecks(target: Target, api: ClusterApi, { stack }: DeployedStack, lost: LostPods): Promise<Report>[] {
-  const choosePod = (namespace: string, pod: string) => lost.avoid(api, namespace, pod);
   const stores = check("store", async () => {
     const connections = connectionsIn(stack.state, target.stack);
     const kubectl = kubectlFor(target);
     const served = kubectl.then((found) => verifyServers(found, api, connections, lost));
     return joined(
       await Promise.all([
-        ...connections.map((connection) => storeReport(target, api, { kubectl, choosePod, served }, connection)),
+        ...connections.map((connection) => storeReport(target, api, { kubectl, lost, served }, connection)),
         check("tls", async () => tlsReport(target, api, { kubectl: await kubectl, served: await served })),
       ]),
     );
   });
   const declared = declaredObjects(stack.state);
   const hasSearch = declared.some(({ kind, metadata }) => kind === "Deployment" && metadata.name === workers);
-  const search = async () =>
-    searchStatus(target, await kubectlFor(target), await choosePod(searchWorkers.namespace, anyWorker));
+  const search = async () => {
+    const answer = await askWorker(await kubectlFor(target), await lost.avoid(api, searchWorkers.namespace, anyWorker));
+    return searchReport(answer, (command) => commandsFor(target, command));
+  };
   return hasSearch ? [stores, check("search", search)] : [stores];
 }
 
 async function storeReport(
   target: Target,
   api: ClusterApi,
-  { kubectl, choosePod, served }: { kubectl: Promise<Kubectl>; choosePod: ChoosePod; served: Promise<Served[]> },
+  { kubectl, lost, served }: { kubectl: Promise<Kubectl>; lost: LostPods; served: Promise<Served[]> },
   connection: Connection,
 ): Promise<Report> {
   const errors: string[] = [];
   const note = (error: unknown) => void errors.push((error as Error).message);
+  const choosePod = (namespace: string, pod: string) => lost.avoid(api, namespace, pod);
   const listed = readyPods(api, connection).catch(note);
   const [ready, ...answers] = await Promise.all([
     listed,
@@ -150,53 +159,25 @@ async function storeReport(
       .catch(note),
     served.then((all) => all.flatMap((each) => (each.connection === connection ? (each.problem ?? []) : [])), note),
   ]);
-  const found = answers.flatMap((lines) => lines ?? []);
+  const { title, namespace, service } = connection;
+  const source = {
+    subject: title,
+    fallback: generalKind(connection),
+    adapt: (command: string) => commandsFor(target, command),
+  };
+  const found = answers.flatMap((lines) => lines ?? []).map((line) => problemFrom(lost.correct(line), source));
   let state = errors.length > 0 ? "unknown" : "ready";
-  if (!found.every(isNotice)) state = "failing";
-  if (ready?.length === 0) state = "no pod";
-  const title = `store    ${state.padEnd(10)} ${connection.title}, ${hostAndPort(connection)}`;
-  const details = [...found, ...new Set(errors)].map((problem) => `         ${commandsFor(target, problem)}`);
-  return { lines: [title, ...details], isWell: state === "ready" };
-}
-
-/** What can be checked without the stack's state. */
-function clusterChecks(target: Target, api: ClusterApi): Promise<Report>[] {
-  const hint = kubectlHint(target);
-  return [
-    check("operator", async () => {
-      const kind = { apiVersion: "postgresql.cnpg.io/v1", kind: "Cluster" };
-      const clusters = await api.list<PostgresqlCluster>(kind, postgresql);
-      const slices = await list<EndpointSlice>(target, api, endpointSlice, "operator");
-      return joined([problems("operator reports", operatorReports(clusters, slices.items, hint)), slices.unread]);
-    }),
-    check("operator", async () =>
-      problems("operator reports", await operatedObjectReports(api, watchedNamespaces, hint)),
-    ),
-    check("backups", async () => {
-      const reports = (await readJobBackups(api)).flatMap((known) => jobReports(known, Date.now(), hint));
-      const late = reports.flatMap((report) => report.problems.map((problem) => `${report.store}: ${problem}`));
-      return problems("backups  failing", late);
-    }),
-    check("backups", async () => {
-      const drill = drillReport(await readJobObjects(api, postgresql), Date.now(), hint);
-      const passed = drill?.passed === undefined ? [] : [`backups  drill      ${drill.passed}`];
-      return joined([{ lines: passed, isWell: true }, problems("backups  failing", drill?.problems ?? [])]);
-    }),
-    check("alert", async () =>
-      problems("alert    firing", hasMonitoring(target) ? await firingAlerts(await kubectlFor(target)) : []),
-    ),
-  ];
-}
-
-function driftChecks(target: Target, api: ClusterApi, { stack }: DeployedStack): Promise<Report>[] {
-  return [
-    check("pods", async () => problems("pods     missing", await unreadyWorkloads(api, declaredObjects(stack.state)))),
-    check("object", async () => {
-      const { lines, isWell } = problems("object   differs", driftLines(await findDrift(api, stack)));
-      const repair = `Objects differ from the stack. Repair them with: ${startHint(target)}`;
-      return { lines: isWell ? [] : [...lines, repair], isWell };
-    }),
-  ];
+  if (hasFailure(found)) state = "failing";
+  if (ready?.length === 0) {
+    state = "no pod";
+    const details = [
+      `${title}: clients cannot connect to the Service ${service}. List the pods:`,
+      { command: `${kubectlHint(target)} get pods --namespace ${namespace} --output wide` },
+    ];
+    found.unshift(failure("A store has no ready pod", details, source.fallback.link));
+  }
+  const unknown = [...new Set(errors)].map((error) => failedCheck(title, commandsFor(target, error)));
+  return reported(row("store", state, `${title}, ${hostAndPort(connection)}`), ...found, ...unknown);
 }
 
 /** Prints the state of the embedded cluster and its servers, or whether the user's cluster answers. */

@@ -146,6 +146,6 @@ export function commandsFor(target: Target, message: string): string {
   const options = targetOption(target).map((option) => ` ${shellWord(option)}`);
   return message
     .replace(/\bnpm run [a-z]+ --(?= )/g, (command) => command + options.join(""))
-    .replace(/\bkubectl (?=(delete|describe|exec|get|logs) )/g, () => `${kubectlHint(target)} `)
+    .replace(/\bkubectl (?=(annotate|delete|describe|exec|get|logs) )/g, () => `${kubectlHint(target)} `)
     .replace(/\bpulumi up\b/g, () => pulumiHint(target, "up"));
 }

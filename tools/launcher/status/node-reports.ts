@@ -10,6 +10,8 @@ import {
   zoneOf,
 } from "../../../components/placement/nodes.ts";
 import type { Pod } from "./pod-lines.ts";
+import { failure, joined, reported, row, warning, type Detail, type Report } from "./report.ts";
+import { runbook } from "./runbook.ts";
 
 /** Servers by the names of their pods, without the number. */
 const titles: Readonly<Record<string, string>> = {
@@ -45,7 +47,6 @@ const storesOf = (all: readonly Pod[], hasRedisReplicas: boolean): Store[] =>
 const isOn = (nodes: readonly V1Node[]) => (pod: Pod) => nodes.some((node) => nameOf(node) === pod.spec?.nodeName);
 const isUnscheduled = ({ spec }: Pod) => spec?.nodeName === undefined;
 const names = (pods: readonly Pod[]) => pods.map(({ metadata }) => metadata.name).join(", ");
-const indented = (line: string) => `         ${line}`;
 
 function consequence(store: Store, away: number): string {
   if (!store.hasReplicas) return store.title === "Redis" ? "their keys are unavailable" : "it is unavailable";
@@ -55,7 +56,7 @@ function consequence(store: Store, away: number): string {
 }
 
 /** Lost nodes that had pods of the layer, and lost or cordoned nodes that its pods wait for. */
-function absences(nodes: readonly V1Node[], pods: readonly Pod[], stores: readonly Store[], kubectl: string): string[] {
+function absences(nodes: readonly V1Node[], pods: readonly Pod[], stores: readonly Store[], kubectl: string): Report[] {
   const lost = nodes.filter(isLost);
   const waitingFor = (node: V1Node) =>
     pods.filter((pod) => isUnscheduled(pod) && nodesOf(pod.spec ?? {}, [node]).length > 0);
@@ -64,29 +65,45 @@ function absences(nodes: readonly V1Node[], pods: readonly Pod[], stores: readon
     if (had.length + waiting.length === 0) return [];
     const since = node.status?.conditions?.find(({ type }) => type === "Ready")?.lastTransitionTime;
     const zone = zoneOf(node);
-    return [
-      `node     lost       ${nameOf(node)}${zone ? ` in zone ${zone}` : ""}${since ? `, since ${String(since)}` : ""}`,
-      ...(had.length > 0 ? [indented(`its pods: ${names(had)}`)] : []),
-      ...(waiting.length > 0 ? [indented(`waiting for a node: ${names(waiting)}`)] : []),
-    ];
+    return {
+      line: row(
+        "node",
+        "lost",
+        `${nameOf(node)}${zone ? ` in zone ${zone}` : ""}${since ? `, since ${String(since)}` : ""}`,
+      ),
+      details: [
+        ...(had.length > 0 ? [`Pods on ${nameOf(node)}: ${names(had)}`] : []),
+        ...(waiting.length > 0 ? [`Waiting for a node such as ${nameOf(node)}: ${names(waiting)}`] : []),
+      ],
+    };
   });
   const effects = stores.flatMap((store) => {
     const away = store.pods.filter((pod) => isOn(lost)(pod) || isUnscheduled(pod)).length;
     return away > 0 ? `${store.title} lacks ${away} of ${store.pods.length} pods: ${consequence(store, away)}` : [];
   });
-  const advice = 'Start the machine again, or replace it: "A lost node" in docs/on-call.md';
   const ofCordoned = nodes
     .filter((node) => !isLost(node) && !takesPods(node) && waitingFor(node).length > 0)
-    .flatMap((node) => [
-      `node     cordoned   ${nameOf(node)}`,
-      indented(`waiting for a node: ${names(waitingFor(node))}`),
-      indented(`When its maintenance is over: ${kubectl} uncordon ${nameOf(node)}`),
-    ]);
-  return [...ofLost, ...(ofLost.length > 0 ? [...effects, advice].map(indented) : []), ...ofCordoned];
+    .map((node) => {
+      const details = [
+        `Waiting for a node: ${names(waitingFor(node))}. When the maintenance of ${nameOf(node)} is over:`,
+        { command: `${kubectl} uncordon ${nameOf(node)}` },
+      ];
+      return reported(
+        row("node", "cordoned", nameOf(node)),
+        failure("Pods are waiting for a cordoned node", details, runbook.drains),
+      );
+    });
+  if (ofLost.length === 0) return ofCordoned;
+  const loss = failure(
+    ofLost.length === 1 ? "A node is lost" : `${ofLost.length} nodes are lost`,
+    [...ofLost.flatMap(({ details }) => details), ...effects, "Start the machine again, or replace it."],
+    runbook.lostNode,
+  );
+  return [{ lines: ofLost.map(({ line }) => line), problems: [loss] }, ...ofCordoned];
 }
 
 /** CloudNativePG switches over only to a replica on a schedulable node, and moves none there itself. */
-function blockedSwitchover({ title, pods }: Store, nodes: readonly V1Node[], kubectl: string): string[] {
+function blockedSwitchover({ title, pods }: Store, nodes: readonly V1Node[], kubectl: string): Report[] {
   const cordoned = nodes.filter((node) => !isLost(node) && !takesPods(node));
   const replicas = pods.filter(({ metadata }) => metadata.labels?.["cnpg.io/instanceRole"] === "replica");
   const [replica] = replicas;
@@ -98,9 +115,21 @@ function blockedSwitchover({ title, pods }: Store, nodes: readonly V1Node[], kub
   const node = cordoned.find((each) => replicas.some(isOn([each])) && zones.includes(zoneOf(each)));
   const selector = `cnpg.io/cluster=${replica.metadata.labels?.["cnpg.io/cluster"]},cnpg.io/instanceRole=replica`;
   const fix = node
-    ? `Move a replica: ${kubectl} drain ${nameOf(node)} --delete-emptydir-data --pod-selector ${selector}`
-    : `Add a node in a replica's zone, or let one take over where it is: ${kubectl} uncordon ${replica.spec?.nodeName}`;
-  return [`node     cordoned   all nodes of ${title}, so the drain of its primary cannot end`, indented(fix)];
+    ? [
+        "Move a replica:",
+        { command: `${kubectl} drain ${nameOf(node)} --delete-emptydir-data --pod-selector ${selector}` },
+      ]
+    : [
+        "Add a node in a replica's zone, or let a replica take over where it is:",
+        { command: `${kubectl} uncordon ${replica.spec?.nodeName}` },
+      ];
+  const details = [`All nodes of ${title} are cordoned, so no replica can take over.`, ...fix];
+  return [
+    reported(
+      row("node", "cordoned", `all nodes of ${title}`),
+      failure("The drain of PostgreSQL's primary cannot end", details, runbook.drains),
+    ),
+  ];
 }
 
 /** The nodes, or zones, that have more of a store's pods than it can lose. */
@@ -114,12 +143,17 @@ function risks(store: Store, nodes: readonly V1Node[], kind: "node" | "zone", up
     const isToldOfNode = kind === "zone" && new Set(pods.map(({ spec }) => spec?.nodeName)).size === 1;
     if (pods.length <= expendable(store.pods.length) || isToldOfNode) return [];
     const canUpdate = kind === "node" && !pods.some(isOnCloudNativePg);
-    const fix = canUpdate ? `An update moves them apart, or says why it cannot: ${update}` : "Move one of them";
-    const lines = [
-      `${kind}     critical   ${domain}: its loss can stop ${store.title}, since it has ${names(pods)}`,
-      indented(`${isAvoidable ? fix : `The pool needs a third ${kind}`}. See "Pods share a node" in docs/on-call.md`),
-    ];
-    return [{ lines, isAvoidable }];
+    const move: Detail[] = canUpdate
+      ? ["An update moves them apart, or says why it cannot:", { command: update }]
+      : ["Move one of them."];
+    const headline = `The loss of one ${kind} can stop ${store.title}`;
+    const affected = `The ${kind} ${domain} has ${names(pods)}.`;
+    return reported(
+      row(kind, "critical", `${domain}: its loss can stop ${store.title}`),
+      isAvoidable
+        ? failure(headline, [affected, ...move], runbook.sharedNode)
+        : warning(headline, [affected, `The pool needs a third ${kind}.`], runbook.sharedNode),
+    );
   });
 }
 
@@ -137,20 +171,27 @@ function helperRisks(pods: readonly Pod[], nodes: readonly V1Node[], kubectl: st
     if (node === undefined || (own.length === 1 && pool.length > 1)) return [];
     const fix =
       pool.length > 1
-        ? `Move one: ${kubectl} delete pod --namespace ${own[0]?.metadata.namespace} ${own[0]?.metadata.name}`
-        : "Their pool needs a second node";
-    const line = `node     critical   ${nameOf(node)}: it has all pods of ${name}, which PostgreSQL needs to survive a failure`;
-    return [{ lines: [line, indented(fix)], isAvoidable: pool.length >= fewestDomains }];
+        ? [
+            "Move one of them:",
+            { command: `${kubectl} delete pod --namespace ${own[0]?.metadata.namespace} ${own[0]?.metadata.name}` },
+          ]
+        : ["Their pool needs a second node."];
+    const affected = `The node ${nameOf(node)} has all pods of ${name}, which PostgreSQL needs to survive a failure.`;
+    const problem = pool.length >= fewestDomains ? failure : warning;
+    return reported(
+      row("node", "critical", `${nameOf(node)}: it has all pods of ${name}`),
+      problem("PostgreSQL depends on one node", [affected, ...fix], runbook.sharedNode),
+    );
   });
 }
 
-/** A risk that the pool is too small to avoid is told, but is no failure. */
+/** A risk that the pool is too small to avoid is only a warning. */
 export function nodeReport(
   nodes: readonly V1Node[],
   all: readonly Pod[],
   hints: { readonly kubectl: string; readonly update: string },
   hasRedisReplicas: boolean,
-): { readonly lines: readonly string[]; readonly isWell: boolean } {
+): Report {
   const pods = all.filter(({ status }) => !["Succeeded", "Failed"].includes(status.phase));
   const allStores = storesOf(pods, hasRedisReplicas);
   const away = [
@@ -163,8 +204,5 @@ export function nodeReport(
     stores.flatMap((store) => risks(store, nodes, kind, hints.update)),
   );
   if (stores.length > 0) found.push(...helperRisks(pods, nodes, hints.kubectl));
-  return {
-    lines: [...away, ...found.flatMap(({ lines }) => lines)],
-    isWell: away.length === 0 && !found.some(({ isAvoidable }) => isAvoidable),
-  };
+  return joined([...away, ...found]);
 }

@@ -8,6 +8,8 @@ import {
 import type { NodeChoice } from "../../../components/placement/nodes.ts";
 import { type FailedProbe, latestProbeFailures } from "./failed-probes.ts";
 import { killedForMemory } from "./memory.ts";
+import { failure, warning, type Problem } from "./report.ts";
+import { runbook } from "./runbook.ts";
 
 export interface Pod extends PodStatus {
   readonly metadata: PodStatus["metadata"] & {
@@ -46,6 +48,26 @@ export function podLines(
       : [...currentWarnings(pod, events), ...containerProblems([pod]).map(problemLine), ...exitReasons(pod)];
     return [line, ...[...killedForMemory(pod), ...problems].map((problem) => `         ${problem}`)];
   });
+}
+
+/** One failure for all pods that are not ready, and a warning for each container that has run out of memory. */
+export function podProblems(pods: readonly Pod[], keptJobs: readonly string[], kubectl: string): Problem[] {
+  const nameOf = ({ metadata }: Pod) => `${metadata.namespace}/${metadata.name}`;
+  const warnings = pods.flatMap((pod) =>
+    killedForMemory(pod).map((text) =>
+      warning("A container ran out of memory", [`${nameOf(pod)}: ${text}`], runbook.firstLook),
+    ),
+  );
+  const unready = pods.filter((pod) => !isFine(pod, keptJobs));
+  const first = unready[0]?.metadata;
+  if (first === undefined) return warnings;
+  const headline = unready.length === 1 ? "A pod is not ready" : `${unready.length} pods are not ready`;
+  const details = [
+    unready.map(nameOf).join(", "),
+    "Any known reason is below the pod's row. To see a pod's state and events:",
+    { command: `${kubectl} describe pod --namespace ${first.namespace} ${first.name}` },
+  ];
+  return [failure(headline, details, runbook.firstLook), ...warnings];
 }
 
 /** Leaves out the failed attempts of Jobs that then succeeded. */

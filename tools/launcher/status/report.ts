@@ -1,22 +1,55 @@
-/** The lines of one part of `npm run status`, and its verdict. */
-export interface Report {
-  readonly lines: readonly string[];
-  readonly isWell: boolean;
+import { runbook } from "./runbook.ts";
+
+/** Only a failure changes the exit code. A warning is a risk, and a notice asks for attention although nothing is broken. */
+export const severities = ["failure", "warning", "notice"] as const;
+export type Severity = (typeof severities)[number];
+
+/** A paragraph of text, or a command that gets a line of its own. */
+export type Detail = string | { readonly command: string };
+
+export interface Problem {
+  readonly severity: Severity;
+  readonly headline: string;
+  /** What is affected, and then what to do. */
+  readonly details: readonly Detail[];
+  readonly link: string;
 }
 
-export const problems = (prefix: string, lines: readonly string[]): Report => ({
-  lines: lines.map((line) => `${prefix.padEnd(19)} ${line}`),
-  isWell: lines.length === 0,
-});
+/** One part of `npm run status`: its rows in the table, and its problems, which are printed after the table. */
+export interface Report {
+  readonly lines: readonly string[];
+  readonly problems: readonly Problem[];
+}
 
-export const failure = (part: string, error: unknown): Report =>
-  problems(`${part.padEnd(8)} unknown`, [(error as Error).message.trim().replaceAll("\n", "\n         ")]);
+const problem =
+  (severity: Severity) =>
+  (headline: string, details: readonly Detail[], link: string): Problem => ({ severity, headline, details, link });
+export const failure = problem("failure");
+export const warning = problem("warning");
+export const notice = problem("notice");
 
-/** A part that fails says why in its own line, and does not hide the others. */
-export const check = (part: string, report: () => Promise<Report>): Promise<Report> =>
-  report().catch((error: unknown) => failure(part, error));
+export const hasFailure = (problems: readonly Problem[]): boolean =>
+  problems.some(({ severity }) => severity === "failure");
+
+export const row = (part: string, state: string, text: string): string =>
+  `${part.padEnd(8)} ${state.padEnd(10)} ${text}`;
+
+/** A row with the problems that belong to it. */
+export const reported = (line: string, ...problems: readonly Problem[]): Report => ({ lines: [line], problems });
 
 export const joined = (reports: readonly Report[]): Report => ({
   lines: reports.flatMap(({ lines }) => lines),
-  isWell: reports.every(({ isWell }) => isWell),
+  problems: reports.flatMap(({ problems }) => problems),
 });
+
+export const failedCheck = (subject: string, message: string): Problem =>
+  failure("A check could not run", [`${subject}: ${message}`], runbook.firstLook);
+
+export function unchecked(part: string, error: unknown): Report {
+  const message = (error as Error).message.trim();
+  return reported(row(part, "unknown", message.split("\n")[0] ?? ""), failedCheck(part, message));
+}
+
+/** A part that cannot be checked says why, and does not hide the others. */
+export const check = (part: string, report: () => Promise<Report>): Promise<Report> =>
+  report().catch((error: unknown) => unchecked(part, error));

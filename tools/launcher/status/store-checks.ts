@@ -4,7 +4,7 @@ import type { Kubectl } from "../cluster/kubectl.ts";
 
 const TIMEOUT_MS = 30_000;
 
-export type ChoosePod = (namespace: string, target: string) => Promise<string>;
+type ChoosePod = (namespace: string, target: string) => Promise<string>;
 
 /**
  * What a store's own checks find wrong; empty if it has none, or all is well. Notices come last.
@@ -26,7 +26,7 @@ export async function problemsOf(
   return problems.flat().sort((one, other) => Number(isNotice(one)) - Number(isNotice(other)));
 }
 
-export const isNotice = (line: string): boolean => line.startsWith(noticePrefix);
+const isNotice = (line: string): boolean => line.startsWith(noticePrefix);
 
 type PlacedCheck = Check & Pick<Connection, "namespace">;
 

@@ -1,19 +1,19 @@
 import type { ClusterApi } from "../../../components/cluster/api.ts";
 import { expiryWarningDays, tlsRecord, type TlsRecord } from "../../../components/contract/tls.ts";
+import { setCommand } from "../../../components/settings/commands.ts";
 import { readServers } from "../../../components/tls/live-servers.ts";
-import { afterFailedStep } from "../../../components/tls/steps.ts";
+import { cutOffByStep } from "../../../components/tls/steps.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { pulumiHint, startHint, type Target } from "../pulumi/target.ts";
 import type { Served } from "./certificates.ts";
 import { clearTextClients } from "./clear-text.ts";
-import { check, joined, problems, type Report } from "./report.ts";
+import { check, failure, joined, reported, row, type Report } from "./report.ts";
+import { runbook } from "./runbook.ts";
 
 interface Verified {
   readonly kubectl: Kubectl;
   readonly served: readonly Served[];
 }
-
-const note = (prefix: string, lines: readonly string[]): Report => ({ ...problems(prefix, lines), isWell: true });
 
 /** @param verified is undefined without the stack's state, which has the servers' addresses */
 export async function tlsReport(target: Target, api: ClusterApi, verified?: Verified): Promise<Report> {
@@ -27,10 +27,8 @@ export async function tlsReport(target: Target, api: ClusterApi, verified?: Veri
   const inClearText = await check("tls", async () => {
     const clients = await clearTextClients(kubectl, api, served);
     const limit = "Kafka and Typesense cannot tell, and only open connections count";
-    return note("tls      clear text", [
-      ...clients,
-      `${clients.length > 0 ? "no other client" : "no client"}. ${limit}`,
-    ]);
+    const lines = [...clients, `${clients.length > 0 ? "no other client" : "no client"}. ${limit}`];
+    return { lines: lines.map((line) => row("tls", "clear text", line)), problems: [] };
   });
   return joined([step, certificates, inClearText]);
 }
@@ -39,33 +37,59 @@ async function stepReport(target: Target, api: ClusterApi, mode: TlsRecord["mode
   const changed = (await readServers(api)).changedFrom(mode);
   const [first] = changed;
   if (first === undefined) return joined([]);
+  const update = startHint(target);
   // No step leads from `off` to `required`: this is a new layer.
-  if (mode === "off" && first.mode === "required")
-    return problems("tls      changing", [
-      `the first update has not ended. If none runs, finish with: ${startHint(target)}`,
-    ]);
-  const advice = afterFailedStep(mode, first.mode, startHint(target)).replace(
-    "pulumi config",
-    pulumiHint(target, "config"),
+  if (mode === "off" && first.mode === "required") {
+    const details = [
+      "The layer is only partly deployed. If no update is running, finish it with:",
+      { command: update },
+    ];
+    return reported(
+      row("tls", "changing", "the first update has not ended"),
+      failure("The first update is unfinished", details, runbook.update),
+    );
+  }
+  const setBack = setCommand("tls.mode", mode).replace("pulumi config", pulumiHint(target, "config"));
+  const details = [
+    `These servers already have the mode ${first.mode}: ${changed.map(({ name }) => name).join(", ")}.`,
+    cutOffByStep(mode, first.mode),
+    "To finish the step, if no update is running, correct the cause and run:",
+    { command: update },
+    "To take it back, run:",
+    { command: `${setBack} && ${update}` },
+  ];
+  return reported(
+    row("tls", "changing", `from ${mode} to ${first.mode}`),
+    failure("A step of tls.mode is unfinished", details, runbook.tlsStep),
   );
-  const { lines } = problems("tls      changing", [
-    `from ${mode} to ${first.mode}, which ${changed.map(({ name }) => name).join(", ")} have. If no update runs:`,
-  ]);
-  return { lines: [...lines, ...advice.split("\n").map((line) => `         ${line}`)], isWell: false };
 }
 
-/** Each store's own line names the pods whose certificates are refused. */
+/** The reason why a pod's certificate is refused is a problem of its store. */
 function certificatesReport(served: readonly Served[], time: number, mode: string, update: string): Report {
   const ends = served.flatMap(({ certificate }) => (certificate ? Date.parse(certificate.validTo) : []));
-  if (ends.length === 0)
-    return problems("tls      unknown", mode === "off" ? [] : ["no server has shown a certificate"]);
+  if (ends.length === 0) {
+    if (mode === "off") return joined([]);
+    const text = "no server has shown a certificate";
+    return reported(
+      row("tls", "unknown", text),
+      failure("Certificates could not be checked", [`tls.mode is ${mode}, but ${text}.`], runbook.certificates),
+    );
+  }
+  const needRenewal = (state: string, headline: string, text: string) =>
+    reported(
+      row("tls", state, text),
+      failure(headline, [`TLS: ${text}. Renew them with:`, { command: update }], runbook.certificates),
+    );
   const end = Math.min(...ends);
   const until = `the servers' certificates are valid until ${new Date(end).toISOString()}`;
-  const renew = `Renew them with: ${update}`;
-  if (end < time) return problems("tls      expired", [`${until}. ${renew}`]);
+  if (end < time) return needRenewal("expired", "Certificates have expired", until);
   const refused = served.filter(({ certificate, problem }) => certificate && problem).map(({ pod }) => pod);
   if (refused.length > 0)
-    return problems("tls      invalid", [`clients refuse the certificates of ${refused.join(", ")}. ${renew}`]);
-  if (end < time + expiryWarningDays * 86_400_000) return problems("tls      expiring", [`${until}. ${renew}`]);
-  return note(`tls      ${mode}`, [until]);
+    return needRenewal(
+      "invalid",
+      "Certificates are invalid",
+      `clients refuse the certificates of ${refused.join(", ")}`,
+    );
+  if (end < time + expiryWarningDays * 86_400_000) return needRenewal("expiring", "Certificates expire soon", until);
+  return reported(row("tls", mode, until));
 }

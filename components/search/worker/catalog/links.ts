@@ -17,16 +17,17 @@ const isSame = (a: ColumnName, b: ColumnName) => a.table === b.table && a.column
 
 /** Explains why a relation's changes have no events. */
 function withoutEvents({ name, kind, isLogged, isPartition }: Relation): string | undefined {
-  if (kind === "m") return `${name} is a materialized view, whose refresh is in no event. Use a plain view`;
-  if (kind === "f") return `${name} is a foreign table, whose changes are in no event. Copy its rows to a table`;
-  if (!isLogged) return `${name} is unlogged, and its changes are in no event. Fix it: alter table ${name} set logged`;
+  if (kind === "m") return `${name} is a materialized view, whose refresh produces no events. Use a plain view`;
+  if (kind === "f") return `${name} is a foreign table, whose changes produce no events. Copy its rows to a table`;
+  if (!isLogged)
+    return `${name} is unlogged, and its changes produce no events. Fix it: alter table ${name} set logged`;
   return isPartition ? `${name} is a partition, whose changes are events of its table. Read that table` : undefined;
 }
 
 function unfitColumn(table: string, name: string, columns: readonly Column[]): string | undefined {
   const found = columns.find((each) => each.name === name);
   if (!found) return `${table} has no column ${name}`;
-  if (found.isGenerated) return `${table}.${name} is generated, and so in no event`;
+  if (found.isGenerated) return `${table}.${name} is generated, so events do not have it`;
   return isKeyType(found)
     ? undefined
     : `${table}.${name} is ${found.type}: only whole numbers, uuid and text lead to documents`;

@@ -67,7 +67,7 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     await copies.areInKafka();
     return eventually(async () => {
       const found = await problems();
-      expect(found).toMatch(/^(at .* Deletes in .*\n?)*(change data capture has got .*)?$/);
+      expect(found).toMatch(/^(at .* Deletes in .*\n?)*(the existing rows of .*)?$/);
       return found;
     }, deadline);
   }
@@ -150,7 +150,7 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     ["a user's blocking signal sends tables", "the primary is lost", blocking],
     ["a blocking signal sends three tables", "a later table loses a column"],
     ["a lost slot sends all", "the worker is killed", "the replication slot was lost"],
-    ["a dropped position sends all", "the worker is killed", "read all tables anew"],
+    ["a dropped position sends all", "the worker is killed", "read all tables again"],
   ];
 
   beforeAll(() => copies.start());
@@ -217,7 +217,7 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
       expect(await settled()).toBe("");
       await unset("debezium.topicPrefix");
       await pulumi("up", "--yes", "--skip-preview");
-      await expectGap("took up a position of the topics nx_seller_core.*");
+      await expectGap("resumed the topics nx_seller_core.*");
     });
 
   if (!hasOldDebezium)
@@ -226,9 +226,9 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
       const offset = { lsn, lsn_proc: lsn, lsn_commit: lsn, ts_usec: 1e15 };
       await changeOffsets("PATCH", { offsets: [{ partition: { server: "nx_seller_core" }, offset }] });
       await copies.write();
-      await says("position is from another database");
+      await says("offset is from another database");
       await changeOffsets("DELETE");
-      await expectGap("read all tables anew");
+      await expectGap("read all tables again");
     });
 
   if (!hasOldDebezium) return;

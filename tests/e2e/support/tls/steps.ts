@@ -140,7 +140,9 @@ export function describeTlsSteps(
     expect(code).not.toBe(0);
     expect(stdout).toMatch(/warning: This update changes tls.mode, and also replaces \S+kafka/);
     for (const said of [stdout.slice(stdout.indexOf("did not roll out")), (await tryLaunch(["status"])).stdout])
-      expect(said).toMatch(/Cut off: Typesense's clients.*\n.*To finish the step.*\n.*take it back.*tls.mode required/);
+      expect(said).toMatch(
+        /Cut off: Typesense's clients.*\n.*To finish the step.*\n.*take it back.*tls.mode required/s,
+      );
   });
 
   test("the step back to offered, with a higher keyVersion, replaces the servers' keys and keeps the CA", async () => {

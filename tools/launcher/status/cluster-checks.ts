@@ -1,0 +1,108 @@
+/** The parts of `npm run status` about operators, backups and drift. */
+import type { ClusterApi } from "../../../components/cluster/api.ts";
+import { namespace as postgresql } from "../../../components/postgresql/cloudnative-pg/names.ts";
+import { drillReport } from "../backups/drill.ts";
+import { jobReports } from "../backups/jobs.ts";
+import { readJobBackups, readJobObjects } from "../backups/read.ts";
+import { declaredObjects } from "../drift/declared.ts";
+import { driftLines, findDrift } from "../drift/drift.ts";
+import { unreadyWorkloads } from "../drift/workloads.ts";
+import { watchedNamespaces } from "../pulumi/stack.ts";
+import type { DeployedStack } from "../pulumi/stores.ts";
+import { kubectlHint, startHint, type Target } from "../pulumi/target.ts";
+import { detailsOf } from "./messages.ts";
+import { operatedObjectReports } from "./operated-objects.ts";
+import { type EndpointSlice, operatorReports, type PostgresqlCluster } from "./operator-reports.ts";
+import type { LostPods } from "./pods-on-lost-nodes.ts";
+import { check, failure, joined, reported, row, unchecked, type Report } from "./report.ts";
+import { runbook } from "./runbook.ts";
+
+export const endpointSlice = { apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice" };
+
+/** The objects of a kind, and a report of the namespaces that could not be read. */
+export async function list<T>(
+  { context }: Target,
+  api: ClusterApi,
+  kind: { apiVersion: string; kind: string },
+  part: string,
+) {
+  // The user's cluster also has pods that this stack does not manage.
+  const scopes = context === undefined ? [undefined] : watchedNamespaces;
+  const answers = await Promise.allSettled(scopes.map((namespace) => api.list<T>(kind, namespace)));
+  return {
+    items: answers.flatMap((answer) => (answer.status === "fulfilled" ? answer.value : [])),
+    unread: joined(answers.flatMap((answer) => (answer.status === "rejected" ? unchecked(part, answer.reason) : []))),
+  };
+}
+
+/** A failure for each message, and one row if there is any. */
+const failing = (
+  part: "operator" | "backups",
+  headline: string,
+  link: string,
+  messages: readonly string[],
+): Report => ({
+  lines: messages.length > 0 ? [row(part, part === "operator" ? "reports" : "failing", headline)] : [],
+  problems: messages.map((message) => failure(headline, detailsOf(message), link)),
+});
+
+/** What can be checked without the stack's state. */
+export function clusterChecks(target: Target, api: ClusterApi, lost: LostPods): Promise<Report>[] {
+  const hint = kubectlHint(target);
+  return [
+    check("operator", async () => {
+      const kind = { apiVersion: "postgresql.cnpg.io/v1", kind: "Cluster" };
+      const clusters = await api.list<PostgresqlCluster>(kind, postgresql);
+      const slices = await list<EndpointSlice>(target, api, endpointSlice, "operator");
+      const messages = operatorReports(clusters, slices.items, hint).map((message) => lost.correct(message));
+      return joined([
+        failing("operator", "The PostgreSQL cluster is degraded", runbook.postgresql, messages),
+        slices.unread,
+      ]);
+    }),
+    check("operator", async () => {
+      const messages = await operatedObjectReports(api, watchedNamespaces, hint);
+      return failing("operator", "A resource of an operator is not healthy", runbook.operator, messages);
+    }),
+    check("backups", async () => {
+      const reports = (await readJobBackups(api)).flatMap((known) => jobReports(known, Date.now(), hint));
+      const messages = reports.flatMap(({ store, problems }) => problems.map((problem) => `${store}: ${problem}`));
+      return failing("backups", "A backup has failed or is overdue", runbook.backups, messages);
+    }),
+    check("backups", async () => {
+      const drill = drillReport(await readJobObjects(api, postgresql), Date.now(), hint);
+      if (drill === undefined) return joined([]);
+      return joined([
+        reported(row("backups", "drill", drill.passed)),
+        failing("backups", "PostgreSQL's backups are not verified", runbook.drill, drill.problems),
+      ]);
+    }),
+  ];
+}
+
+export function driftChecks(target: Target, api: ClusterApi, { stack }: DeployedStack): Promise<Report>[] {
+  return [
+    check("pods", async () => {
+      const unready = await unreadyWorkloads(api, declaredObjects(stack.state));
+      if (unready.length === 0) return joined([]);
+      const command = `${kubectlHint(target)} get events --all-namespaces --field-selector type=Warning`;
+      return {
+        lines: unready.map((line) => row("pods", "missing", line)),
+        problems: [
+          failure("Workloads have too few ready pods", [...unready, "See why:", { command }], runbook.firstLook),
+        ],
+      };
+    }),
+    check("object", async () => {
+      const drifts = await findDrift(api, stack);
+      const lines = driftLines(drifts).map((line) => row("object", "differs", line));
+      if (lines.length === 0) return joined([]);
+      const details = [
+        drifts.map(({ object }) => object).join(", "),
+        "Repair them with:",
+        { command: startHint(target) },
+      ];
+      return { lines, problems: [failure("Objects differ from the stack", details, runbook.drift)] };
+    }),
+  ];
+}

@@ -32,5 +32,6 @@ function targetOptions(python: string | undefined): string[] {
   if (python === undefined) return [];
   const architecture = ARCHITECTURES[process.arch] ?? process.arch;
   const platforms = MANYLINUX.map((name) => `--platform=${name}_${architecture}`);
-  return ["--implementation=cp", `--python-version=${python}`, ...platforms];
+  // Some versions of pip compare a wheel's minimum Python with their own, instead of the one that is named here.
+  return ["--ignore-requires-python", "--implementation=cp", `--python-version=${python}`, ...platforms];
 }

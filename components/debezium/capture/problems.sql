@@ -115,3 +115,12 @@ create or replace function debezium.open_gaps() returns bigint
   select count(*) from (select debezium.problems_of_gaps() union all select debezium.problems_of_requests()) problem
 $$;
 grant execute on function debezium.open_gaps to pg_monitor;
+
+-- The check in the stack outputs of releases before 0.7.0 calls this. Those outputs stay in use until an upgrade has succeeded.
+create or replace procedure debezium.fail_on_problems()
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  if exists (select from debezium.problems()) then
+    raise 'change data capture has problems';
+  end if;
+end $$;

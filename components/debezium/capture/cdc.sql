@@ -92,12 +92,12 @@ begin;
 \ir freshness.sql
 \ir gaps.sql
 \ir heartbeat.sql
+\ir known-tables.sql
 \ir requests.sql
 \ir follow.sql
 \ir notices.sql
 \ir limits.sql
 \ir connector-caches.sql
-\ir known-tables.sql
 \ir lost-worker.sql
 \ir problems.sql
 \if :is_upgrade

@@ -70,6 +70,8 @@ begin
   loop
     update debezium.request set ticket = nextval('debezium.tickets') where id = chosen;
   end loop;
+  -- From now on, consumers can have a copy of a detached partition.
+  update debezium.known_table set is_detached = false where is_detached and id in (select table_id from debezium.request where ticket is not null);
   -- One reading serves all who have asked for it so far. A surrogate key that is not unique makes Debezium skip rows.
   delete from debezium.request other using debezium.request sent
    where sent.ticket is not null and (sent.filter, sent.surrogate_key) is null and other.table_id = sent.table_id and other.ticket is null
@@ -124,6 +126,8 @@ begin
   select * into strict former from debezium.reader;
   if former.session is distinct from own_session then
     perform debezium.note_session(former, prefix);
+    -- A start without an offset has sent all tables, including detached partitions.
+    update debezium.known_table set is_detached = false where is_detached and debezium.unnoticed_starts() > 0;
     update debezium.reader r
        set session = own_session, version = follow.version, prefix = follow.prefix, active_at = now(),
            former_prefixes = array_remove(array_remove(r.former_prefixes, r.prefix) || r.prefix, null),

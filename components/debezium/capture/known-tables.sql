@@ -9,7 +9,8 @@ create table if not exists debezium.known_table (
   id regclass unique, -- This and the shape are null unless the name is captured.
   columns text[],
   key text[],
-  is_detached boolean not null default false -- The table was a partition.
+  -- The table was a partition, and has not been sent since. Nobody can have a complete copy of it, so it gets notices instead of gaps.
+  is_detached boolean not null default false
 );
 create table if not exists debezium.known_partition (id regclass primary key, root regclass not null);
 
@@ -55,7 +56,7 @@ begin
                                                       else 'a table was captured again, or took the name of a captured one' end, change.began);
   end if;
   if lacks_events then
-    insert into debezium.request (table_id, is_detached) values (change.table_id, is_detached);
+    insert into debezium.request (table_id) values (change.table_id);
   end if;
   insert into debezium.known_table (name, id, columns, key, is_detached) values (change.name, change.table_id, change.columns, change.key, is_detached)
   on conflict (name) do update

@@ -31,7 +31,7 @@ begin
       left join debezium.notice n using (name)
       left join (
         select distinct table_id, text 'it was detached from a partitioned table, and its rows are not in its own topic' as cause
-          from debezium.request where is_held and is_detached
+          from debezium.request_state where state = 'held' and is_detached
       ) detached on detached.table_id = t.id
      where n.id is not null or detached.cause is not null
      order by t.name;

@@ -10,8 +10,7 @@ create table if not exists debezium.request (
   failures integer not null default 0,
   due_at timestamptz not null default now(),
   ticket bigint unique, -- The attempt that Debezium works on.
-  ended_at timestamptz, -- That attempt has read the last row.
-  is_detached boolean not null default false -- The table was a partition. While its request is held, it has a notice instead of a gap.
+  ended_at timestamptz -- That attempt has read the last row.
 );
 
 create or replace function debezium.declared_tables() returns regclass[]
@@ -42,12 +41,13 @@ create or replace procedure debezium.send_added_tables()
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
   perform debezium.read_journal();
-  update debezium.request set is_held = false, is_detached = false where is_held;
+  update debezium.request set is_held = false where is_held;
 end $$;
 
 -- docs/architecture.md draws these states.
 call pg_temp.define_view('debezium.request_state', $$
-  select id, table_id, failures, due_at, is_detached,
+  select id, table_id, failures, due_at,
+         exists (select from debezium.known_table k where k.id = table_id and k.is_detached) as is_detached,
          case when is_held then 'held'
               when ended_at is not null then 'read'
               when exists (select from debezium.signal where type = 'pause-snapshot') then 'paused'

@@ -19,9 +19,6 @@ begin
     alter table debezium.known_table add left_rows boolean not null default true, add id regclass unique, add columns text[], add key text[],
       add is_detached boolean not null default false;
   end if;
-  if pg_temp.lacks_column('debezium.request', 'is_detached') then
-    alter table debezium.request add is_detached boolean not null default false;
-  end if;
   if pg_temp.lacks_column('debezium.lost_slot', 'id') then
     -- Up to 0.5.0, a lost slot was the only cause of a gap.
     alter table debezium.lost_slot

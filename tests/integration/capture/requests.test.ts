@@ -198,3 +198,31 @@ test("a notice of removed rows outlasts a snapshot", async () => {
   await finish("sale.p");
   expect([await states(), (await notices()).length]).toEqual([[], 1]);
 });
+
+const waysToSend: Record<string, () => Promise<unknown>> = {
+  "a call": () => superuser("call debezium.send_tables('sale.one')"),
+  "the call for added tables": () => superuser("call debezium.send_added_tables()"),
+  "a user's signal": () => signal("execute-snapshot", { "data-collections": ["sale.one"] }),
+  "a start without an offset": async () => {
+    restart();
+    await connector("select debezium.note_start()");
+    await beat();
+    await superuser("delete from debezium.added_table; delete from debezium.lost_slot");
+  },
+};
+const dropKey = "alter table sale.one drop constraint one_pkey";
+
+test.each([...Object.keys(waysToSend).map((way) => [way, dropKey]), ["a call", `delete from sale.one; ${dropKey}`]])(
+  "a detached partition that %s has sent gets a gap after: %s",
+  async (way, statements) => {
+    await migrate(`create table sale.p (id int primary key) partition by list (id); create table sale.one partition of sale.p default;
+    insert into sale.p values (1), (2); alter table sale.p detach partition sale.one`);
+    expect(await problems()).toEqual([]);
+    await waysToSend[way]?.();
+    await confirm();
+    await finish("sale.one");
+    expect([await states(), await problems()]).toEqual([[], []]);
+    await migrate(statements);
+    expect(await problems()).toEqual([expect.stringContaining("Deletes in the tables (sale.one)")]);
+  },
+);

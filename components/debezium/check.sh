@@ -1,5 +1,5 @@
 #!/bin/sh
-# For `npm run status`: like readiness, but does not wait a minute if the connector does not run.
+# The check of `npm run status`. It works like the readiness probe, but reports a connector that is not running without waiting a minute.
 set -eu
 . "$(dirname "$0")/health.sh"
 

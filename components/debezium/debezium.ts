@@ -75,11 +75,12 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
       ...(tls && connectorTls),
     };
     const registered = { "connector.json": `${JSON.stringify(declared, undefined, 2)}\n` };
-    // After the Job, so that it never names tables which the database has refused: the next preview compares with it.
+    // The next preview compares its settings with this configuration. It is stored after the Job has succeeded, so that it never names
+    // tables that the database has refused.
     const afterJob = { ...own, dependsOn: [prepared] };
     const config = configMap(debezium.name, debezium, { ...workerFiles, ...registered }, afterJob);
 
-    // The worker's interface is needed most while no change gets through, to register or resume the connector.
+    // The REST API must stay reachable while the worker is not ready, so that the connector can be registered or resumed.
     service(debezium.name, { endpoint: debezium, publishNotReady: true }, own);
     const restart = [restartStalledWorkers(args.api)];
     const worker = new k8s.apps.v1.Deployment(
@@ -89,8 +90,8 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
         spec: {
           replicas: settings.workers,
           selector: { matchLabels: debezium.pods },
-          // Stops all workers at once, so that none keeps the connector with old passwords. Recreate would then wait for a pod on a
-          // lost node, and start none.
+          // This stops all workers at once, so that none keeps running the connector with old passwords. The strategy Recreate would also
+          // do that, but would start no pod while an old pod is stuck on a lost node.
           strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 0, maxUnavailable: "100%" } },
           progressDeadlineSeconds: 1800,
           template: restrictedPod({
@@ -102,7 +103,7 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
               postgresql: args.postgresql,
               checksums: { files: checksum(workerFiles), "cdc-user": role.checksum, "kafka-user": kafkaUser.checksum },
             }),
-            // From `offered` on, so that the step to `required` cuts nothing off.
+            // The worker already uses TLS in the mode `offered`, so that the step to `required` does not disconnect it.
             tls: tls && {},
           }),
         },
@@ -136,7 +137,7 @@ export class Debezium extends pulumi.ComponentResource implements CaptureStore {
   }
 }
 
-/** A check that runs where the database has a client; none if it has no client in a pod. */
+/** Returns the check that runs in the database's pod, or no check if no pod has a database client. */
 function checkOfDatabase({ connections, primary, database }: PostgresqlStore): Check[] {
   const { client, namespace } = connections.find(({ host }) => host === primary.host) ?? {};
   if (!client || !namespace) return [];

@@ -1,23 +1,23 @@
 # shellcheck shell=sh
-# Health of the capture is progress: the connector's committed source offset. It moves only when a change went from its
-# table through the slot to Kafka, and Kafka acknowledged it. Debezium writes a heartbeat to the database every few
-# seconds, so it moves in an idle database too. Sourced by the scripts of the probe and by check.sh.
+# Change data capture is healthy while the connector's committed offset advances. The offset advances only when a change has gone through
+# the replication slot and Kafka has acknowledged it. Debezium writes a heartbeat to the database every few seconds, so the offset also
+# advances in an idle database. The probe's scripts and check.sh source this file.
 #
 # WORKER     URL of the worker in this pod
-# POD_IP     address under which the other workers know it
+# POD_IP     address by which the other workers know this worker
 # CONNECTOR  name of the connector
-# STATE      folder of the files that the probes keep; it outlives a restart of the container
+# STATE      folder of the files that the probes keep; it survives a restart of the container
 # LOGS       folder of the log files problems.log, columns.log, snapshot.log and pauses.log
 # SOCKETS    folder of the kernel's lists of connections, tcp and tcp6
 # DATABASE_PORT  port of the database, as the connector connects to it
 
-# The time of the last progress, then the mark by which progress is measured.
+# This file has the time of the last progress, and then the output of mark() at that time.
 progress=$STATE/progress
-# How many restarts since the last progress, then the time before which there is no other one.
+# This file has the number of restarts since the last progress, and the earliest time for the next restart.
 restarts=$STATE/restarts
-# Errors since the last progress. Debezium restarts itself after some, and the task's state stays RUNNING.
+# This log has the errors since the last progress. After some errors, Debezium restarts itself while the task's state stays RUNNING.
 problems=$LOGS/problems.log
-# Seconds without progress after which nothing gets through.
+# After this many seconds without progress, the connector counts as stalled.
 patience=60
 
 get() {
@@ -36,7 +36,7 @@ failed() {
   esac
 }
 
-# Whether the connector's task runs at another worker.
+# Whether the connector's task runs on another worker.
 elsewhere() {
   at=$(get "/connectors/$CONNECTOR/status" |
     sed -n 's/.*"tasks":\[{"id":0,"state":"[A-Z_]*","worker_id":"\([^"]*\)".*/\1/p')
@@ -45,18 +45,17 @@ elsewhere() {
   esac
 }
 
-# Whether an open connection to the database is dead: the other machine has not acknowledged a packet, although the kernel
-# sent it at least six times, which takes 13 seconds. A machine that is lost, or cut off, closes no connection, and Debezium would
-# wait until the kernel gives up after a quarter of an hour. A server that is only slow, as in a snapshot, is not dead: its
-# kernel acknowledges.
+# Whether an open connection to the database is dead. That is the case if a packet is still unacknowledged after six retransmissions, which
+# take 13 seconds. A lost or isolated machine does not close its connections, so Debezium would wait until the kernel gives up after 15
+# minutes. A server that is only slow, as during a snapshot, does not count, because its kernel still acknowledges packets.
 cut_off() {
-  # Remote port, state "established", queues, timer "retransmission", number of retransmissions.
+  # The pattern matches the remote port, the state "established", the queues, the retransmission timer and the number of retransmissions.
   grep -Eqs "$(printf ':%04X 01 [0-9A-F]+:[0-9A-F]+ 01:[0-9A-F]+ 0*([6-9A-F]|[1-9A-F][0-9A-F]+) ' "$DATABASE_PORT")" \
     "$SOCKETS/tcp" "$SOCKETS/tcp6"
 }
 
-# Prints the committed offset, or nothing if the worker does not know it. A snapshot commits the same offset for all
-# rows of a table: there, the number of rows in the log counts too, and only the worker with the task has that log.
+# Prints the committed offset, or nothing if the worker does not know it. A snapshot commits the same offset for all rows of a table, so the
+# row count in the snapshot's log also counts as progress. Only the worker that runs the task has that log.
 mark() {
   offsets=$(get "/connectors/$CONNECTOR/offsets")
   case $offsets in
@@ -72,13 +71,13 @@ mark() {
 
 # Seconds since the last progress, or since the pod's first probe.
 silence() {
-  # Before the clock is read: a probe may write a later time in between.
+  # Read the file before the clock, because a probe may write a later time in between.
   last=$(sed -n 1p "$progress" 2>/dev/null || date +%s)
   echo $(($(date +%s) - last))
 }
 
-# Whether nothing got through for too long. A new pod has the same time to begin: the rollout that may fix the connector
-# must not wait for it.
+# Whether there has been no progress for too long. A new pod gets the same grace period, so that a broken connector does not block the
+# rollout that may fix it.
 stalled() {
   [ "$(silence)" -ge "$patience" ]
 }
@@ -92,7 +91,7 @@ deadlocked() {
   esac
 }
 
-# exception STATUS: the first line of the stack trace in a connector's status, and the last cause in it.
+# exception STATUS: prints the first line and the last cause of the stack trace in a connector's status.
 exception() {
   trace=$(printf '%s\n' "$1" | sed -n 's/.*"trace":"//p' | sed 's/\([^\\]\)"}.*/\1/')
   first=${trace%%\\n*}
@@ -101,11 +100,11 @@ exception() {
   printf '%s\n' "$first" | sed 's/\\"/"/g; s/\\t/ /g'
 }
 
-# culprit EXCEPTION: the table at which the task has failed and the way out, if the logs name one. The exception never does.
+# culprit EXCEPTION: prints the table that made the task fail, and the fix, if the logs name a table. The exception itself never does.
 culprit() {
   case $1 in
     *'null used for required field: "'* | *'null value for field that is required'*)
-      # Debezium also logs the nullable columns that it cannot convert, and goes on after them.
+      # Debezium also logs the nullable columns that it cannot convert, although they do not stop it.
       field=$(printf '%s\n' "$1" | sed -n 's/.*required field: "\(.*\)", schema type.*/.\1/p')
       sed -n -e "s/^Failed to properly convert data value for '\(.*\)' of type .*/\1:/p" \
         -e 's/^No converter found for column \(.*\) of type .*/\1:/p' "$LOGS/columns.log" 2>/dev/null |
@@ -122,13 +121,13 @@ too_large='an event for the topic \1 is too large: see docs\/change-data-capture
 
 cut_off="the connection to PostgreSQL is dead, because the primary's machine is lost or cut off"
 
-# request METHOD PATH: the command line that asks Kafka Connect for something about the connector.
+# request METHOD PATH: prints the command with which a user can send this request about the connector to Kafka Connect.
 request() {
   echo "kubectl exec --namespace nx-search deployment/nx-debezium --container debezium --" \
     "curl --silent --show-error --request $1 '$WORKER/connectors/$CONNECTOR/$2'"
 }
 
-# disturbance: on one line, why the connector does not run; nothing if it does.
+# Prints on one line why the connector is not running. Prints nothing if it is running.
 disturbance() {
   if cut_off; then
     echo "$cut_off. The worker restarts in a moment"
@@ -138,7 +137,7 @@ disturbance() {
   case $status in
     '') echo "the worker does not answer" ;;
     *'"error_code":404'*)
-      # A worker that is starting answers 404 too, in other words.
+      # A worker that is starting also answers 404, but with a different message.
       case $(get "/connectors/$CONNECTOR/config") in
         *"Connector $CONNECTOR not found"*)
           echo "the connector is not registered. Register it:" \
@@ -158,7 +157,7 @@ disturbance() {
   esac
 }
 
-# The last exception in the log, or the last error without one.
+# Prints the last exception or error in the log.
 logged() {
   sed -n -e 's/^Caused by: //p' -e '/^[a-z][A-Za-z0-9.$]*: /p' -e '/ ERROR /p' "$problems" 2>/dev/null | tail -n 1
 }
@@ -167,7 +166,7 @@ unexplained="the connector runs, and its log has no error. It waits while Postgr
  If they have none and it does not read a large table, restart it:\
  $(request POST 'restart?includeTasks=true')"
 
-# report REASON: on one line, since when nothing got through, why, and how often the connector was restarted.
+# report REASON: prints one line with the reason, the number of restarts, and the time since the last progress.
 report() {
   seconds=$(silence)
   reason=${1:-$(logged)}

@@ -19,7 +19,7 @@ import { debezium, registration } from "./endpoint.ts";
 import { eventFormat } from "./event-format.ts";
 
 export const job = registration.pods["app.kubernetes.io/name"];
-/** Prints what keeps changes from getting through, in the worker's pod. */
+/** Runs in the worker's pod, and prints why changes do not reach Kafka. */
 export const workerCheck = ["sh", "/etc/debezium/check.sh"];
 /** Secret with the database login. The Kafka login has a separate Secret. */
 export const databaseSecret = `${debezium.name}-postgresql-secret`;
@@ -71,7 +71,7 @@ const capturedTables = ({ capture: declared }: DebeziumSettings): string =>
     .map((entry) => (entry.includes(".") ? entry.replace(".", "\\.") : `${entry}\\..*`))
     .join(",");
 
-/** With this tolerance, Connect also loses events that time out: the producer waits without end for Kafka. */
+/** With this error tolerance, Kafka Connect would also drop events that time out. The producer therefore waits for Kafka indefinitely. */
 const skipBadEvents = {
   "errors.tolerance": "all",
   "errors.log.enable": "true",
@@ -81,8 +81,8 @@ const skipBadEvents = {
 };
 
 /**
- * What TLS adds to the connector's configuration. The mode comes with the worker's Secret: on the way to `off`, a new worker must become
- * ready with the configuration that is still registered.
+ * The connector's TLS settings. The mode is read from the worker's Secret, because during the step to `off`, a new worker must become ready
+ * while the previous configuration is still registered.
  */
 export const connectorTls = { "database.sslmode": secret(database, "sslmode"), "database.sslrootcert": tlsFiles.ca };
 
@@ -103,7 +103,8 @@ export const connectorConfig = (
     "bana.log": postgresql.logName,
     "database.user": secret(database, "username"),
     "database.password": secret(database, "password"),
-    // Ends the connection of a lost worker, which still has the slot: one without a query for longer than this interval.
+    // This ends the connection of a lost worker that still holds the slot. A worker counts as lost if it has sent no query for longer than
+    // the interval below.
     "database.initial.statements": capture.connected,
     "status.update.interval.ms": "5000",
     "plugin.name": "pgoutput",
@@ -114,14 +115,14 @@ export const connectorConfig = (
     "table.include.list": capturedTables(settings),
     // cdc_user may not read partitions, so that a snapshot reads a partitioned table once and not its partitions again.
     "driver.hideUnprivilegedObjects": "true",
-    // One snapshot. When a slot is replaced, the heartbeat sends the tables again: Debezium's own check takes an idle
-    // slot for one that lost changes, and its snapshot would miss rows deleted before it.
+    // Debezium takes only the initial snapshot by itself. When a slot is replaced, the heartbeat sends the tables again. Debezium's own
+    // check mistakes an idle slot for a slot that has lost changes, and its snapshot would miss rows that were deleted earlier.
     "snapshot.mode": "initial",
     "internal.log.position.check.enable": "false",
     "snapshot.select.statement.overrides": capture.firstTable,
     [`snapshot.select.statement.overrides.${capture.firstTable}`]: capture.firstQuery,
-    // The slot is older than the snapshot. With read committed, each table is at least as new as the position where
-    // streaming starts: a change may be captured twice. If the snapshot is interrupted, deletes are missed: gaps.sql reports that.
+    // The slot is created before the snapshot. With read committed, each table is at least as new as the offset where streaming starts, so
+    // a change may be captured twice. An interrupted snapshot can miss deletes, which gaps.sql reports.
     "snapshot.isolation.mode": "read_committed",
     "heartbeat.interval.ms": "5000",
     "heartbeat.action.query": heartbeat(settings),
@@ -131,7 +132,7 @@ export const connectorConfig = (
     "skipped.operations": "none",
     "decimal.handling.mode": settings.numericFormat,
     ...eventFormat(settings),
-    // ISO 8601. As a number of microseconds, a month is 30.4375 days.
+    // Intervals are sent in ISO 8601. The alternative, a number of microseconds, would count a month as 30.4375 days.
     "interval.handling.mode": "string",
     "max.queue.size.in.bytes": String(queueBytes),
     "max.queue.size": String(queued),
@@ -140,7 +141,8 @@ export const connectorConfig = (
     "topic.creation.default.partitions": String(settings.topicPartitions),
     "topic.creation.default.compression.type": "producer",
     ...(settings.badEvents === "skip" && skipBadEvents),
-    // By default Debezium waits up to 500 ms for the log, and again for its own queue. Each chunk of an incremental snapshot would too.
+    // By default, Debezium waits up to 500 ms for the WAL, and again for its own queue. Those waits would also delay each chunk of an
+    // incremental snapshot.
     "poll.interval.ms": "50",
     ...(isUrgent && { "producer.override.linger.ms": "50" }),
   };
@@ -191,11 +193,11 @@ export function workerPod({
       env: {
         POD_IP: { field: "status.podIP" },
         KAFKA_HEAP_OPTS: `-Xms${heap}m -Xmx${heap}m`,
-        // Images differ in their defaults. The shares of the heap in capture-memory.ts were tested with this collector.
+        // The default garbage collector depends on the image. The heap shares in capture-memory.ts were tested with this collector.
         KAFKA_JVM_PERFORMANCE_OPTS: "-XX:+UseSerialGC -Djava.awt.headless=true",
         KAFKA_LOG4J_OPTS: `-Dlog4j.configuration=file:${config}/log4j.properties`,
-        // A restarted broker or database has a new address: the JVM would cache the old one for 30 s by default. Out of
-        // memory, single threads die and the worker would stay half alive: it exits, and the container restarts.
+        // A restarted broker or database has a new address, and by default the JVM would cache the old address for 30 s. An
+        // OutOfMemoryError kills only single threads, so the JVM is told to exit, which restarts the container.
         KAFKA_OPTS: "-Dsun.net.inetaddr.ttl=5 -XX:+ExitOnOutOfMemoryError",
         WORKER: `http://localhost:${debezium.port}`,
         CONNECTOR: connector,
@@ -212,7 +214,7 @@ export function workerPod({
       startupProbe: { ...answers, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 450 },
       readinessProbe: {
         exec: { command: ["sh", `${config}/probe.sh`] },
-        // As often as the shortest pause between restarts of the connector.
+        // This equals the shortest pause between restarts of the connector.
         periodSeconds: 10,
         timeoutSeconds: 30,
         // The script itself waits a minute.

@@ -1,9 +1,10 @@
 #!/bin/sh
-# The readiness probe, every ten seconds. Also restarts what has failed: a second probe for it would cost as much again.
+# The readiness probe, which runs every ten seconds. It also restarts a failed connector, because a separate probe would double the cost.
 set -eu
 . "${0%/*}/health.sh"
 
-# restart REASON: ends the worker at once. Kafka Connect would wait for its task for up to a minute, and another worker for the task.
+# restart REASON: kills the worker. In a graceful shutdown, Kafka Connect would wait up to a minute for the task, and no other worker could
+# take over meanwhile.
 restart() {
   echo "$1: the worker restarts" >>"$CONTAINER_LOG"
   # The next probe must not find the reason again.
@@ -13,15 +14,15 @@ restart() {
   exit 0
 }
 
-# Only once, however long the database is away: what connects to it meanwhile is no open connection.
+# This restarts the worker only once per outage, because its attempts to reconnect do not count as established connections.
 ! cut_off || restart "$cut_off"
-# Such a task, as in the middle of a snapshot, keeps the replication slot for three minutes from the task that replaced it.
+# A task that does not stop, for example during a snapshot, holds the replication slot for three minutes and blocks its replacement.
 ! grep -qs 'Graceful stop of task .* failed' "$problems" || restart "a task did not stop in time"
 
-# In this order: what a failed task sent before it failed is no progress.
+# Check readiness before restarting a failed task, because the events that it sent before failing must not count as progress.
 code=0
 sh "${0%/*}/ready.sh" || code=$?
-# The database has recorded that snapshot. It repeats it, and reports what the restart may have skipped.
+# The database has recorded the snapshot request. It repeats the snapshot, and reports any changes that the restart may have skipped.
 [ "$code" = 0 ] || ! deadlocked || restart "a blocking snapshot did not begin"
 sh "${0%/*}/restart-failed.sh" || true
 exit "$code"

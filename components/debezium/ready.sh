@@ -1,5 +1,5 @@
 #!/bin/sh
-# Readiness: changes get through. If none did for a minute, prints why.
+# The pod is ready while changes reach Kafka. If none has done so for a minute, this script prints the reason and fails.
 set -eu
 . "$(dirname "$0")/health.sh"
 
@@ -9,7 +9,7 @@ if ! answers; then
 fi
 mark=$(mark)
 if [ ! -e "$progress" ] || { [ -n "$mark" ] && [ "$mark" != "$(sed 1d "$progress")" ]; }; then
-  # What got through before the task failed is no progress: each restart may send some of it again.
+  # Events that were sent before the task failed do not count as progress, because each restart may send some of them again.
   if [ -e "$progress" ] && failed; then
     time=$(sed -n 1p "$progress")
   else

@@ -8,7 +8,7 @@ set -eu
 ask() {
   method=$1 path=$2
   shift 2
-  # The Service also has workers that are not ready, such as one on a lost node.
+  # The Service also routes to workers that are not ready, such as a worker on a lost node, so the connection needs a timeout.
   curl --silent --connect-timeout 3 --max-time 30 --request "$method" --write-out '\n%{http_code}\n' "$@" "$WORKER$path" || true
 }
 
@@ -17,14 +17,14 @@ until [ "$(ask GET / | tail -n 1)" = 200 ]; do
   sleep 2
 done
 
-# Prints the name of the database's log in a configuration.
+# Reads a connector configuration, and prints the name that identifies the database's write-ahead log (WAL).
 log() {
   sed -n 's/.*"bana\.log": *"\([^"]*\)".*/\1/p'
 }
 
 while :; do
   registered=$(ask GET "/connectors/$CONNECTOR/config")
-  # Not any 404: the Service also has workers that are starting, and the connector would keep an offset of another log.
+  # A worker that is starting also answers 404. If that counted as "not registered", the connector could keep an offset from another WAL.
   case $registered in
     *200 | *"Connector $CONNECTOR not found"*) break ;;
     *) sleep 2 ;;
@@ -32,11 +32,11 @@ while :; do
 done
 before=$(printf '%s\n' "$registered" | log)
 after=$(log <"$CONFIGURATION")
-# The connector's offset is a position in the former log. It would skip all changes before the same position in the other
-# log, and keep its connections to the former servers. Without offset it starts over, with a snapshot.
+# The connector's offset refers to the former database's WAL. The connector would skip all changes before that offset in the new WAL, and
+# stay connected to the former servers. Without an offset, it starts over with a snapshot.
 if [ -n "$before" ] && [ "$before" != "$after" ]; then
   echo "the database moved from $before to $after: the connector starts over"
-  # Refused until the connector and its task have stopped.
+  # Kafka Connect refuses this request until the connector and its task have stopped.
   until [ "$(ask DELETE "/connectors/$CONNECTOR/offsets" | tail -n 1)" = 200 ]; do
     ask PUT "/connectors/$CONNECTOR/stop" >/dev/null
     sleep 2
@@ -56,7 +56,7 @@ while :; do
   esac
 done
 
-# A failure may be from the previous configuration: the connector gets some restarts with the new one.
+# The previous configuration may have caused a failure, so restart the connector several times before giving up.
 failures=0
 while :; do
   status=$(ask GET "/connectors/$CONNECTOR/status")

@@ -5,8 +5,8 @@ import { writeTo } from "../update/writes.ts";
 import { debezium } from "./endpoint.ts";
 
 /**
- * Runs before the workers' Deployment is applied. A worker that gets no change through is ready only in its first minute, and the Job
- * that registers the connector waits for a ready one. After an interrupted update, only a new pod ends that wait.
+ * Runs before the workers' Deployment is applied. A stalled worker is ready only during its first minute, and the Job that registers the
+ * connector waits for a ready worker. After an interrupted update, only a new pod can end that wait.
  */
 export const restartStalledWorkers = (api: ClusterApi): pulumi.ResourceHook =>
   new pulumi.ResourceHook("restart-stalled-workers", async () => {

@@ -1,16 +1,16 @@
 #!/bin/sh
-# start.sh COMMAND...: runs the worker as a child. The kernel protects a container's first process from SIGKILL, with which the
-# probe ends a worker that hangs.
+# start.sh COMMAND...: runs the worker as a child process. The probe ends a hanging worker with SIGKILL, and the kernel would ignore that
+# signal if the worker were the container's first process.
 #
 # PROCESS  file for the worker's process ID
 set -eu
 
-# Before the worker starts: a signal in between would end this script alone.
+# Set the trap before the worker starts. Otherwise an early signal would end only this script.
 trap 'kill "$!"' TERM
 "$@" &
 worker=$!
 echo "$worker" >"$PROCESS"
-# The signal interrupts `wait`, and then the worker takes its time to stop.
+# A signal interrupts `wait` before the worker has stopped, so wait again.
 while
   code=0
   wait "$worker" || code=$?

@@ -1,4 +1,4 @@
--- What the rules ask about a table. These functions run inside the application's statements, so none of them waits for a lock.
+-- Catalog lookups for the dispatcher's rules. These functions run inside the application's statements, so they never wait for a lock.
 
 -- Whether the transaction in the xmin or xmax of a catalog row has committed. The current transaction has not.
 create or replace function debezium.is_committed(writer xid) returns boolean
@@ -23,7 +23,7 @@ begin
   return (debezium.has_old_snapshot() and debezium.is_committed(xmax)) is not true;
 end $$;
 
--- These tables with their partitions and inheriting tables, parents first. pg_partition_tree() would lock them all.
+-- Returns these tables with their partitions and inheriting tables, parents first. pg_partition_tree() would lock them all.
 create or replace function debezium.with_descendants(tables oid[]) returns oid[]
   language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 declare
@@ -56,7 +56,7 @@ begin
   return coalesce((pg_stat_file(pg_relation_filepath(table_id), true)).size, 0);
 end $$;
 
--- Whether a table, or one of its partitions, has rows. If that cannot be found out at once, the answer is yes.
+-- Whether a table, or one of its partitions, has rows. Returns true if that cannot be determined immediately.
 create or replace function debezium.may_have_rows(table_id oid) returns boolean
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare

@@ -30,9 +30,9 @@ end $$;
 select format('create role %I', :'cdc_user')
  where not exists (select from pg_roles where rolname = :'cdc_user')
 \gexec
--- Row-level security would hide rows from snapshots in silence. The slot shows this role every row anyway.
+-- Row-level security would silently hide rows from snapshots. The slot shows this role every row anyway.
 alter role :"cdc_user" login replication bypassrls connection limit -1 valid until 'infinity' password :'cdc_password';
--- While a replica is away, PostgreSQL would warn of its inactive slot at every commit, in its log and to Debezium.
+-- While a replica is down, PostgreSQL would warn of its inactive slot at every commit, in its log and to Debezium.
 alter role :"cdc_user" set log_min_messages = error;
 alter role :"cdc_user" set client_min_messages = error;
 -- Debezium parses values as text, and misreads other formats. Its driver sets DateStyle and the encoding itself.
@@ -44,7 +44,7 @@ alter role :"cdc_user" set default_transaction_isolation = 'read committed';
 
 -- The heartbeat lets the slot advance while only other databases and tables are written to; signals request snapshots.
 create schema if not exists debezium;
--- Not every database lets everybody connect.
+-- The database's CONNECT privilege may have been revoked from PUBLIC.
 select pg_temp.grant_connect(:'cdc_user'), pg_temp.grant_connect('pg_monitor');
 grant usage on schema debezium to :"cdc_user";
 create table if not exists debezium.heartbeat (
@@ -69,8 +69,8 @@ begin
   drop view pg_temp.wanted;
 end $$;
 
--- First comes what runs inside the application's DDL statements. In an upgrade, the former triggers then no longer lock the tables
--- that the second transaction changes.
+-- The first transaction installs the code that runs inside the application's DDL statements. In an upgrade, this removes the former
+-- triggers, so that they no longer lock the tables that the second transaction changes.
 begin;
 \ir declaration.sql
 \ir catalog.sql
@@ -119,7 +119,7 @@ commit;
 \ir publication.sql
 call debezium.note_obstacles();
 
--- A new slot waits for all running transactions, but nobody waits behind it.
+-- Creating a slot waits for all open transactions, but blocks no other session, so a long timeout is safe.
 set lock_timeout = '1min';
 -- Two kinds of slot are replaced: one that fell further behind than max_slot_wal_keep_size, and one without failover,
 -- which Debezium created because its own was lost.

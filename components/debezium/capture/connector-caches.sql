@@ -12,16 +12,16 @@ begin
   ) is true;
 end $$;
 
--- A blocking snapshot reads the columns of all tables from the catalog. This follows its signal, in the same transaction: after a
--- change of the publication, PostgreSQL describes each table again before the table's next change.
+-- A blocking snapshot reads the columns of all tables from the catalog. This function runs after the snapshot's signal, in the same
+-- transaction. It alters the publication, which makes PostgreSQL describe each table again before the table's next change.
 create or replace function debezium.describe_tables_again() returns void
   language plpgsql set search_path = pg_catalog, pg_temp set event_triggers = off as $$
 begin
   if not exists (select from debezium.declared_table where id in (select attrelid from pg_attribute where attgenerated <> '')) then
     return;
   end if;
-  -- Another thread pauses the stream a moment after the signal, and a description that Debezium read before that would be lost. So
-  -- it first gets ten descriptions of the layer's tables, for each of which it waits for several queries.
+  -- Another thread pauses the stream shortly after the signal, and any description that Debezium reads before the pause is lost. To delay
+  -- Debezium, this loop first sends ten descriptions of the layer's own tables, each of which costs Debezium several queries.
   for round in 1..5 loop
     execute format('alter publication %I set (publish_via_partition_root)', (select publication from debezium.declaration));
     update debezium.heartbeat set at = at;
@@ -33,7 +33,7 @@ end $$;
 create table if not exists debezium.cached_enum (schema oid, name text, id oid not null, labels text[] not null, primary key (schema, name));
 
 -- Restarts Debezium's task if it would misread a captured table, and raises a notice for the rows that it may have misread so far.
---   * It knows an enum that was made again, as drizzle-kit does to remove a label, by its former OID. Arrays of it arrive as null.
+--   * If an enum is recreated, as drizzle-kit does to remove a label, Debezium keeps the former OID. Arrays of the enum arrive as null.
 --   * When version 3.7 meets a label that it does not know, it reads the table's columns from the catalog.
 create or replace function debezium.check_cached_enums(is_new_session boolean) returns void
   language plpgsql set search_path = pg_catalog, pg_temp set jit = off as $$
@@ -58,7 +58,7 @@ begin
      where debezium.known_version() >= '{3,7}' and debezium.can_shift(table_id)
   ) used where exists (select from debezium.declared_table t where t.id = table_id);
 
-  -- A restart during a blocking snapshot can skip changes, so a later heartbeat does it.
+  -- A restart during a blocking snapshot can skip changes, so the restart is left to a later heartbeat.
   if misread is null or (select is_blocking from debezium.reader) then
     return;
   end if;

@@ -1,4 +1,4 @@
--- What the settings declare, for the functions.
+-- Stores the stack's settings, so that the functions in this schema can read them.
 create table if not exists debezium.declaration (
   id integer primary key default 1 check (id = 1),
   role name not null,
@@ -7,7 +7,7 @@ create table if not exists debezium.declaration (
   captured text[] not null -- SCHEMA or SCHEMA.TABLE
 );
 
--- Such as a schema that is dropped, or that somebody has taken out of the publication.
+-- The captured schemas that are not fully published, for example because they were dropped or removed from the publication.
 create or replace function debezium.unpublished_schemas() returns setof text
   language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 begin

@@ -1,9 +1,9 @@
--- The one place that works out which tables a DDL statement has changed, and hands them to each rule.
+-- The dispatcher works out which tables a DDL statement has changed, and passes them to each rule.
 --
 -- A stable function keeps the snapshot of the statement that called it. So the stable functions here see the catalog as it was BEFORE
 -- the DDL statement, with the tables, indexes and partitions that are now gone. The volatile functions see it as it is afterwards.
 
--- The rules that change the table itself. Returns false if a change had to be left for later.
+-- Applies the rules that change the table itself. Returns false if a change had to be left for later.
 create or replace function debezium.prepare_table(table_id oid) returns boolean
   language plpgsql set search_path = pg_catalog, pg_temp set event_triggers = off as $$
 declare
@@ -53,13 +53,13 @@ begin
   end loop;
 end $$;
 
--- The last resort, where no snapshot shows what a statement has changed: every changed table is among those that it has locked.
+-- This is the fallback when no snapshot shows what a statement has changed. The statement has locked every table that it changed.
 create or replace function debezium.locked_relations() returns oid[]
   language sql set search_path = pg_catalog, pg_temp as $$
   select array(select relation from pg_locks where pid = pg_backend_pid() and mode !~ '^(AccessShare|Row)' and relation is not null)
 $$;
 
--- For a statement that changes the layer's own publication, which concerns every table.
+-- This is used when a statement changes the layer's own publication, because that affects every table.
 create or replace function debezium.all_tables() returns oid[]
   language sql set search_path = pg_catalog, pg_temp as $$
   select array(select oid from pg_class where relkind in ('r', 'p') and pg_relation_is_publishable(oid))

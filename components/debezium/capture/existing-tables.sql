@@ -20,9 +20,9 @@ begin
         end if;
       exception
         when undefined_table or invalid_schema_name then
-          -- A migration has just renamed or dropped the table, and the dispatcher has seen to it.
+          -- A migration has just renamed or dropped the table, and the dispatcher has already handled it.
         when lock_not_available then
-          -- A table must not be published unprepared, so then the Job starts again. Any other table never fails the update.
+          -- A table must be prepared before it is published, so in that case the Job starts again. Other tables never fail the update.
           if exists (select from debezium.unpublished_schemas())
              or not exists (select from pg_publication p join debezium.declaration d on d.publication = p.pubname) then
             raise;

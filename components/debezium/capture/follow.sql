@@ -1,4 +1,5 @@
--- Sends the requested tables, and follows each to its end. Debezium only logs a snapshot that fails, so the database itself sees what is read:
+-- Starts the requested snapshots, and tracks each until it is complete. Debezium reports a failed snapshot only in its log, so the database
+-- itself observes what Debezium reads:
 --   * An incremental snapshot has read a table when a query for its next chunk has found no row.
 --   * A blocking snapshot is complete when it sends a heartbeat while its transaction still locks its tables and debezium.snapshot_end.
 -- Kafka has those rows when the same session of Debezium has confirmed a later heartbeat.
@@ -7,7 +8,7 @@
 alter role :"cdc_user" set constraint_exclusion = off;
 alter role :"cdc_user" set enable_partition_pruning = off;
 
--- The last table of the connector's list, and so of each snapshot.
+-- This table is last in the connector's list, so each snapshot reads it last.
 create table if not exists debezium.snapshot_end (id integer primary key);
 create sequence if not exists debezium.tickets;
 
@@ -33,9 +34,9 @@ create or replace function debezium.condition(ticket bigint, filter text) return
                 ticket, coalesce(filter, 'true'))
 $$;
 
--- Each request with its way. Debezium reads chunks only of a table whose name it can parse, and whose key it compares as PostgreSQL does.
--- A chunk with a generated column fails (https://issues.redhat.com/browse/DBZ-4350).
--- For a partitioned table without partitions, PostgreSQL would not evaluate the condition above.
+-- Chooses the snapshot method of each request. An incremental snapshot works only if Debezium can parse the table's name, and compares its
+-- key as PostgreSQL does. It fails for a table with a generated column (https://issues.redhat.com/browse/DBZ-4350). For a partitioned table
+-- without partitions, PostgreSQL would not evaluate the condition above.
 call pg_temp.define_view('debezium.planned_request', $$
   select r.id, r.table_id, r.is_held, r.is_blocking, r.filter, r.surrogate_key, r.failures, r.due_at, r.ticket, r.ended_at,
          t.name, regexp_replace(t.name, '[[:punct:]]', '\\\&', 'g') as pattern,
@@ -50,7 +51,7 @@ call pg_temp.define_view('debezium.planned_request', $$
     from debezium.request r join debezium.declared_table t on t.id = r.table_id
 $$);
 
--- Sends one signal: Debezium before 3.6 deadlocks when a blocking snapshot is queued behind another.
+-- Sends only one signal at a time, because Debezium before 3.6 deadlocks when a blocking snapshot is queued behind another.
 create or replace function debezium.signal_next() returns void
   language plpgsql set search_path = pg_catalog, pg_temp set debezium.is_own_signal = 'on' as $$
 declare
@@ -61,7 +62,8 @@ begin
   if not found then
     return;
   end if;
-  -- A table that has failed goes alone. Each offset of an incremental snapshot lists the tables that are left.
+  -- A table whose snapshot has failed is sent by itself. An incremental snapshot is limited to 100 tables, because each of its offsets
+  -- lists the remaining tables.
   for chosen in
     select min(id) from debezium.planned_request
      where id = first.id or not is_held and (failures, first.failures, blocks) = (0, 0, first.blocks)
@@ -72,7 +74,8 @@ begin
   end loop;
   -- From now on, consumers can have a copy of a detached partition.
   update debezium.known_table set is_detached = false where is_detached and id in (select table_id from debezium.request where ticket is not null);
-  -- One reading serves all who have asked for it so far. A surrogate key that is not unique makes Debezium skip rows.
+  -- One complete snapshot satisfies all waiting requests for its table. A snapshot with a surrogate key does not count as complete, because
+  -- Debezium skips rows if that key is not unique.
   delete from debezium.request other using debezium.request sent
    where sent.ticket is not null and (sent.filter, sent.surrogate_key) is null and other.table_id = sent.table_id and other.ticket is null
      and (first.blocks or not other.is_blocking);
@@ -99,14 +102,14 @@ begin
   perform debezium.describe_tables_again() where first.blocks;
 end $$;
 
--- Debezium has given up the tables that still have a ticket. A failure takes the tables after it along, so only the first is to blame.
+-- Debezium has abandoned the tables that still have a ticket. A failure also aborts all later tables, so it is counted only for the first.
 create or replace function debezium.note_failure() returns void
   language sql set search_path = pg_catalog, pg_temp as $$
   update debezium.request set failures = failures + 1, due_at = now() + least(failures * failures, 60) * interval '1 minute'
    where ticket = (select min(ticket) from debezium.request);
   update debezium.request set ticket = null, ended_at = null where ticket is not null;
   update debezium.reader set active_at = now();
-  -- The task restarts. Otherwise it would keep a failed incremental snapshot for ever, and 3.0 would not know a table that was moved.
+  -- Restart the task. Otherwise it would keep a failed incremental snapshot forever, and Debezium 3.0 would not find a moved table.
   select pg_terminate_backend(s.active_pid) from pg_replication_slots s join debezium.declaration d on s.slot_name = d.slot
    where not (select is_blocking from debezium.reader);
 $$;
@@ -132,7 +135,7 @@ begin
        set session = own_session, version = follow.version, prefix = follow.prefix, active_at = now(),
            former_prefixes = array_remove(array_remove(r.former_prefixes, r.prefix) || r.prefix, null),
            starts = r.starts + debezium.unnoticed_starts();
-    -- The former session may have ended before Kafka had its last rows. A pause ends with it.
+    -- The former session may have ended before Kafka had its last rows. A pause also ends with its session.
     update debezium.request set ended_at = null where ended_at is not null;
     delete from debezium.signal where type = 'pause-snapshot';
   end if;

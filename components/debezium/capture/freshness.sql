@@ -1,9 +1,9 @@
--- The one measure of freshness: the time of the newest heartbeat that has come through the slot into Kafka, and with it every
--- earlier commit. Debezium confirms a position to the slot only after Kafka has acknowledged all events before it.
+-- Freshness is measured by the time of the newest heartbeat that has reached Kafka, because every earlier commit has then reached Kafka
+-- too. Debezium confirms an offset to the slot only after Kafka has acknowledged all events before that offset.
 
--- Where the WAL ended at that heartbeat, and at each later one.
+-- Records the end of the WAL at that heartbeat, and at each later heartbeat.
 create table if not exists debezium.wal_position (at timestamptz primary key, lsn pg_lsn not null);
--- The age counts from here until the first heartbeat is confirmed.
+-- Until the first heartbeat is confirmed, the delay is measured from this row.
 insert into debezium.wal_position select now(), '0/0' where not exists (select from debezium.wal_position);
 
 create or replace function debezium.captured_until() returns timestamptz
@@ -15,7 +15,7 @@ $$;
 
 create or replace function debezium.note_position() returns void
   language sql set search_path = pg_catalog, pg_temp as $$
-  -- A heartbeat says nothing of the commits in a schema that the publication lacks.
+  -- A heartbeat proves nothing about the commits in a schema that is missing from the publication.
   insert into debezium.wal_position select now(), pg_current_wal_insert_lsn()
    where not exists (select from pg_namespace where nspname in (select debezium.unpublished_schemas()))
   on conflict do nothing;
@@ -40,7 +40,7 @@ begin
   end loop;
 end $$;
 
--- Where events are held up, as far as PostgreSQL shows it.
+-- Explains why events are delayed, as far as PostgreSQL can tell.
 create or replace function debezium.cause_of_delay() returns text
   language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 declare
@@ -90,12 +90,12 @@ begin
       awaited.name, case when awaited.pid is null then 'is away' else 'lags' end);
   end if;
 
-  -- Also while Kafka takes no events and Debezium's queue is full.
+  -- Heartbeats also stop while Kafka accepts no events and Debezium's queue is full.
   if not exists (select from debezium.heartbeat where at >= overdue) then
     return 'Debezium writes no heartbeat: it hangs, or waits for Kafka. See why: ' || logs;
   end if;
 
-  -- The files are named xid-NUMBER-lsn-*. A transaction that is still open holds up no other.
+  -- The files are named xid-NUMBER-lsn-*. A transaction that is still open does not delay other transactions.
   select sum(size) into spilled from pg_ls_replslotdir(slot.slot_name)
    where name ^@ 'xid-' and not exists (select from pg_locks where transactionid::text = split_part(name, '-', 2));
   if spilled > 0 then
@@ -107,6 +107,6 @@ begin
     pg_size_pretty(pg_current_wal_lsn() - slot.confirmed_flush_lsn), guide, logs);
 end $$;
 
--- For the exporters of metrics.
+-- The metrics exporters need these privileges.
 grant usage on schema debezium to pg_monitor;
 grant execute on function debezium.captured_until to pg_monitor;

@@ -1,7 +1,7 @@
--- The heartbeat: cdc_user calls it every five seconds while it reads the slot, and the change that it makes goes the way
--- of every other. It also replaces a slot that Debezium created itself because the former one was dropped.
+-- The heartbeat. Debezium calls it as cdc_user every five seconds while it reads the slot, and its write reaches Kafka like any other
+-- change. The heartbeat also replaces a slot that Debezium has created by itself after the layer's slot was dropped.
 
--- Creates the slot, in place of another. It is created here because Debezium 3.0.0 cannot create a failover slot. If
+-- Creates the replication slot, and replaces any existing slot of that name. Debezium 3.0.0 cannot create a failover slot itself. If
 -- Debezium has run before, the new slot has missed changes.
 create or replace function debezium.create_slot() returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
@@ -17,7 +17,7 @@ begin
   end if;
 end $$;
 
--- An error in the heartbeat would stop capture. `status` reads the journal too, and fails with the same error if it lasts.
+-- An error in the heartbeat would stop capture. `status` reads the journal too, and fails with the same error if it persists.
 create or replace function debezium.try_to_read_journal() returns void
   language plpgsql set search_path = pg_catalog, pg_temp set lock_timeout = '200ms' as $$
 begin
@@ -29,7 +29,7 @@ end $$;
 create or replace function debezium.beat() returns void
   language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
 begin
-  -- A new slot waits for all transactions that run: with a long one, the next heartbeat tries again.
+  -- Creating a slot waits for all open transactions. If a long transaction is open, this is left to a later heartbeat.
   if exists (select from pg_replication_slots s join debezium.declaration d on s.slot_name = d.slot where not s.failover)
      and not exists (
        select from pg_stat_activity where backend_xid is not null and xact_start < now() - interval '5 seconds'

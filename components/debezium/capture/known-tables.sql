@@ -1,7 +1,7 @@
 -- Evaluates the journal of DDL statements (shape.sql). Each entry is compared with what was known of its table, and the difference
 -- becomes a snapshot request, a gap or a notice. The heartbeat does this, and so does everything that reports problems.
 
--- Every name that has had a topic.
+-- Has a row for every table name that has ever had a topic.
 create table if not exists debezium.known_table (
   name text primary key,
   is_captured boolean not null default true,
@@ -39,8 +39,9 @@ begin
   update debezium.lost_slot set tables = array_remove(tables, known.name) where known.name = any (tables);
 end $$;
 
--- Debezium reads tables by itself only at its first start. A table that joins later can have rows that are in no event: it was added to
--- the settings, renamed, moved, detached or made logged. If its topic had events before, consumers may also hold rows that are gone.
+-- Debezium takes a snapshot by itself only at its first start. A table can join later, when it is added to the settings, renamed, moved,
+-- detached or made logged. Its existing rows have then not been sent to Kafka. If its topic had events before, consumers may also hold rows
+-- that no longer exist.
 create or replace function debezium.note_arrival(change debezium.table_change, is_detached boolean) returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
@@ -129,7 +130,7 @@ begin
   elsif not all_tables and not exists (select from debezium.table_change) then
     return;
   end if;
-  -- One session at a time. This lock does not hold up those who only read the row.
+  -- Only one session may read the journal at a time. This lock does not block sessions that only read the row.
   perform from debezium.declaration for update;
 
   -- One query reads the journal and the catalog, so that the catalog has no change that the journal does not have yet.
@@ -164,7 +165,7 @@ begin
                      or exists (select from debezium.known_table
                                  where (id, name, columns, key) = (change.table_id, change.name, change.columns, change.key)))
                 and change.root is not distinct from (select root::oid from debezium.known_partition where id = change.table_id);
-      -- A table that the settings add or remove counts as filled, because it can get rows before Debezium has the new list.
+      -- A table that the settings add or remove is assumed to have rows, because it can get some before Debezium has the new list.
       change.has_rows := all_tables or change.columns is null or debezium.may_have_rows(change.table_id);
       -- Before the first heartbeat, the first snapshot is still to come.
       change.has_rows := change.has_rows and (not all_tables or exists (select from debezium.heartbeat));

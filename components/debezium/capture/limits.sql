@@ -1,12 +1,12 @@
 -- What `npm run status` says about Debezium's limits: the obstacles that stop it, and the columns and keys that it cannot carry.
 
--- If the image's tag has no version, the heartbeat may have told it.
+-- If the image's tag has no version, the version that the heartbeat has reported is used.
 create or replace function debezium.known_version() returns integer[]
   language sql stable set search_path = pg_catalog, pg_temp as $$
   select coalesce(debezium.configured_version(), (select regexp_match(version, '^(\d{1,4})\.(\d{1,4})')::integer[] from debezium.reader))
 $$;
 
--- An obstacle that only may stop Debezium is reported while events are late, as a possible cause.
+-- An obstacle that is not certain to stop Debezium is reported only while events are late, as a possible cause.
 create or replace function debezium.problems_of_obstacles() returns setof text
   language sql stable set search_path = pg_catalog, pg_temp as $$
   select concat_ws('. ', description, case when is_certain then 'That stops' else 'That can stop' end || ' capture for all tables', fix, recovery)

@@ -1,15 +1,15 @@
--- Debezium does not answer on its replication connection while it reads tables for a blocking snapshot. By default PostgreSQL ends
--- such a connection after a minute, on CloudNativePG after 5 s, and Debezium would read all tables again, for ever.
+-- Debezium does not answer on its replication connection during a blocking snapshot. By default, PostgreSQL ends such a connection after a
+-- minute, or after 5 s on CloudNativePG. Debezium would then restart the snapshot endlessly.
 alter role :"cdc_user" set wal_sender_timeout = 0;
 
--- Without that limit, the connection of a worker whose machine is lost would keep the slot from its successor. An idle one ends when
--- the other machine does not acknowledge three probes. One with changes to send would last until TCP gives up, a quarter of an hour:
--- Debezium calls this function whenever it connects, and it ends the connection of a worker elsewhere that was silent for longer
--- than the five seconds between its queries. Kafka gives a lost worker's task to another one after ten.
+-- Without that timeout, the connection of a worker on a lost machine would hold the slot and block the next worker. An idle connection ends
+-- after three unanswered keepalive probes, but a connection with unsent changes lasts until TCP gives up after 15 minutes. Debezium
+-- therefore calls free_slot() whenever it connects. That function ends the connection of another worker that has been silent for longer
+-- than the five seconds between its queries. Kafka reassigns a lost worker's task after ten seconds.
 alter role :"cdc_user" set tcp_keepalives_idle = 10;
 alter role :"cdc_user" set tcp_keepalives_interval = 10;
 alter role :"cdc_user" set tcp_keepalives_count = 3;
--- It would replace the number of probes, and end the connection while Kafka is away and Debezium reads no changes.
+-- This timeout would override the number of probes, and end the connection while Debezium stops reading during a Kafka outage.
 alter role :"cdc_user" set tcp_user_timeout = 0;
 create or replace function debezium.free_slot() returns void
   language sql security definer set search_path = pg_catalog, pg_temp as $$

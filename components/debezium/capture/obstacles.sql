@@ -1,20 +1,20 @@
--- Definitions at which Debezium stops, for all tables. A statement that creates such an obstacle is refused if the configured version
--- is certain to stop, and gets a warning otherwise.
+-- An obstacle is a table or type definition that makes Debezium stop capturing all tables. A statement that creates an obstacle is refused
+-- if the configured version is certain to stop, and gets a warning otherwise.
 
 do $$
 begin
   if to_regtype('debezium.obstacle') is null then
     create type debezium.obstacle as (
-      id text, -- It stays the same while the obstacle exists.
+      id text, -- The id stays the same while the obstacle exists.
       is_certain boolean,
       description text,
       fix text,
-      recovery text -- What else it takes once capture has stopped.
+      recovery text -- The additional steps that are needed if capture has already stopped.
     );
   end if;
 end $$;
 
--- The obstacles that the init Job has found. They refuse no statement, so that their tables can still be altered and repaired.
+-- The obstacles that the init Job has found. No statement is refused because of them, so that their tables can still be repaired.
 create table if not exists debezium.known_obstacle (id text primary key);
 
 -- The names of relations that equal this one, except where either has `_`. LIKE would read the whole catalog. This query walks its
@@ -111,7 +111,7 @@ begin
   end loop;
 end $$;
 
--- One query clears most relations, which keeps the application's statements cheap.
+-- A single query rules out most relations, which keeps the application's statements cheap.
 create or replace function debezium.obstacles_of_relation(relation oid, version integer[]) returns debezium.obstacle[]
   language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 declare
@@ -207,7 +207,7 @@ create or replace function debezium.all_obstacles(version integer[]) returns set
   select o.* from pg_type t, debezium.obstacles_of_type(t.oid, version) o where t.typtype = 'd'
 $$;
 
--- For the init Job, which an existing table must not fail.
+-- The init Job calls this procedure. It only warns, because an existing table must not make the Job fail.
 create or replace procedure debezium.note_obstacles()
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare

@@ -22,11 +22,11 @@ export const capture = {
 export const debeziumVersion = (image: string): string =>
   /debezium[/-]connect:([3-9]\.\d{1,3})(?:[.@-][^/]*)?$/.exec(image)?.[1] ?? "";
 
-/** The worker that runs the connector fills in its image's version. In an image without that variable, it counts as 3.0. */
+/** The worker that runs the connector fills in its image's version. An image without that variable counts as version 3.0. */
 export const heartbeat = ({ topicPrefix, badEvents }: DebeziumSettings): string =>
   `select debezium.beat(), debezium.follow('\${env:DEBEZIUM_VERSION}', '${topicPrefix}', ${String(badEvents === "skip")})`;
 
-/** Of an empty database, as when the volumes of all servers are lost. */
+/** Reports a database that the init Job has not prepared, for example after all servers have lost their volumes. */
 const unprepared = `select 'the database is not prepared for change data capture: it is new, or its volumes were lost. Prepare it: '
   'kubectl delete job --namespace ${captureInit.namespace} ${job} && pulumi up --refresh --run-program'
   where to_regnamespace('debezium') is null`;

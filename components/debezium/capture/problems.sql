@@ -1,5 +1,5 @@
--- What is wrong with change data capture on the database's side, for `npm run status`: one line for each problem, with
--- the command that fixes it.
+-- Finds the problems of change data capture that are visible in the database, for `npm run status`. Each problem is one line, with the
+-- command that fixes it.
 
 create or replace function debezium.problems_of_schemas() returns setof text
   language sql stable set search_path = pg_catalog, pg_temp as $$
@@ -22,7 +22,7 @@ begin
   perform debezium.read_journal();
   select * into strict declared from debezium.declaration;
 
-  -- The login.
+  -- Check that Debezium's role can log in.
   if not exists (
     select from pg_roles
      where rolname = declared.role and rolcanlogin and rolreplication
@@ -33,7 +33,7 @@ begin
       declared.role, repair);
   end if;
 
-  -- What the login may do.
+  -- Check the role's privileges.
   if not exists (select from pg_roles where rolname = declared.role) then
     return;
   end if;
@@ -53,7 +53,7 @@ begin
       declared.role, names, repair);
   end if;
 
-  -- The publication.
+  -- Check the publication.
   return query select debezium.problems_of_schemas();
   select string_agg(schema, ', ' order by schema) into names from debezium.unpublished_schemas() schema
    where to_regnamespace(quote_ident(schema)) is not null;
@@ -65,7 +65,7 @@ begin
       declared.publication, names, repair);
   end if;
 
-  -- The slot, and who reads it.
+  -- Check the replication slot, and how far Debezium has read.
   select * into slot from pg_replication_slots where slot_name = declared.slot;
   if slot.slot_name is null then
     return next format('the replication slot %s does not exist: changes are lost. Repair it: %s', declared.slot, repair);
@@ -92,7 +92,7 @@ begin
       extract(epoch from now() - debezium.captured_until())::int, debezium.cause_of_delay());
   end if;
 
-  -- Debezium 3.0 fails at such an enum when it next reads the list of types.
+  -- Debezium 3.0 fails on an enum without labels when it next reads the list of types.
   select string_agg(oid::regtype::text, ', ' order by oid::regtype::text) into names
     from pg_type t where typtype = 'e' and not exists (select from pg_enum where enumtypid = t.oid);
   if names is not null and debezium.known_version() >= '{3,7}' is not true then
@@ -108,7 +108,7 @@ begin
   return query select debezium.problems_of_requests();
 end $$;
 
--- For the alert: how many reasons there are why consumers may lack rows or deletes.
+-- Counts the reasons why consumers may have missed rows or deletes. An alert is based on this number.
 create or replace function debezium.open_gaps() returns bigint
   language sql security definer set search_path = pg_catalog, pg_temp as $$
   select debezium.try_to_read_journal();

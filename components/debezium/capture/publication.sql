@@ -1,4 +1,4 @@
--- Brings the publication and the existing tables to what the settings declare.
+-- Updates the publication and the existing tables to match the settings.
 
 do $$
 declare
@@ -26,9 +26,9 @@ select format('alter default privileges for role %I in schema %I grant select on
 select pg_temp.await_migrations(array(select debezium.unpublished_schemas()));
 \ir existing-tables.sql
 
--- A publication of schemas includes tables that are created later. Only a superuser can create it.
--- Without it the slot is of no use: PostgreSQL 17 looks up the publication as of the time of each change, and ends the
--- stream at a change from when there was none.
+-- A publication of whole schemas includes tables that are created later, and only a superuser can create it. If the publication is missing,
+-- the slot must be dropped too: PostgreSQL 17 looks up the publication as of the time of each change, and ends the stream at the first
+-- change that was made without the publication.
 select pg_terminate_backend(active_pid, 10000) from pg_replication_slots
  where slot_name = :'slot' and active_pid is not null
    and not exists (select from pg_publication where pubname = :'publication');

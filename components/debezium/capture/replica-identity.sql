@@ -59,7 +59,7 @@ call pg_temp.define_view('debezium.table_identity', $$
    where c.relkind in ('r', 'p') and c.relpersistence = 'p' and (c.xmax = 0 or debezium.is_current(c.xmax))
 $$);
 
--- Makes a change that updates do not depend on, if the table is free. Otherwise `status` reports the table.
+-- Changes a replica identity that updates do not depend on, unless the table is in use. In that case, `status` reports the table.
 create or replace function debezium.try_identity(table_id regclass, identity text, mark boolean) returns boolean
   language plpgsql set search_path = pg_catalog, pg_temp set lock_timeout = '100ms' as $$
 begin

@@ -2,15 +2,15 @@
 create table if not exists debezium.request (
   id bigint generated always as identity primary key,
   table_id regclass not null,
-  is_held boolean not null default true, -- It waits for a person to send or dismiss it.
-  -- What a user's own signal asked for.
+  is_held boolean not null default true, -- A held request waits for a person to send or dismiss it.
+  -- The next three columns have the options of a signal that a user sent.
   is_blocking boolean not null default false,
   filter text, -- The condition of an incremental snapshot, or the query of a blocking one.
   surrogate_key text,
   failures integer not null default 0,
   due_at timestamptz not null default now(),
-  ticket bigint unique, -- The attempt that Debezium works on.
-  ended_at timestamptz -- That attempt has read the last row.
+  ticket bigint unique, -- Identifies the attempt that Debezium is working on.
+  ended_at timestamptz -- When that attempt read the last row.
 );
 
 create or replace function debezium.declared_tables() returns regclass[]
@@ -18,7 +18,7 @@ create or replace function debezium.declared_tables() returns regclass[]
   select array(select id from debezium.declared_table order by name)
 $$;
 
--- Sends all rows of these tables again, by default of all captured ones.
+-- Sends all rows of these tables again. Without arguments, it sends all captured tables.
 create or replace procedure debezium.send_tables(variadic tables regclass[] default debezium.declared_tables())
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
@@ -44,7 +44,7 @@ begin
   update debezium.request set is_held = false where is_held;
 end $$;
 
--- docs/architecture.md draws these states.
+-- docs/architecture.md has a diagram of these states.
 call pg_temp.define_view('debezium.request_state', $$
   select id, table_id, failures, due_at,
          exists (select from debezium.known_table k where k.id = table_id and k.is_detached) as is_detached,

@@ -1,4 +1,4 @@
--- What consumers' copies depend on in a table's definition, and the journal in which DDL statements record it.
+-- A table's shape is the part of its definition that consumers' copies depend on. DDL statements record the shape in a journal.
 
 call pg_temp.define_view('debezium.table_shape', $$
   select c.oid as table_id,
@@ -54,7 +54,7 @@ create table if not exists debezium.table_change (
   began timestamptz not null default now(), -- This identifies the transaction.
   table_id regclass not null,
   has_rows boolean,
-  has_pages boolean, -- It has rows, or had some until recently.
+  has_pages boolean, -- The table has rows, or had some until recently.
   is_created boolean not null default false,
   -- The table's shape after the statement. A dropped table has no name and no root. `columns` is null if the shape is unknown.
   name text,

@@ -1,6 +1,6 @@
--- Users' own signals become requests, so that they are sent one after the other and followed to their end.
+-- Turns users' signals into requests, so that their snapshots run one at a time and are tracked until they are complete.
 
--- Whether an entry of a signal's data-collections means a table. It is a name, maybe quoted, or a regular expression of Java.
+-- Whether an entry of a signal's data-collections matches a table. An entry is a name, which may be quoted, or a Java regular expression.
 create or replace function debezium.is_named(name text, entry text) returns boolean
   language plpgsql immutable set search_path = pg_catalog, pg_temp as $$
 begin
@@ -20,7 +20,8 @@ begin
     delete from debezium.signal where type = 'pause-snapshot';
     return new;
   elsif new.type = 'stop-snapshot' then
-    -- Without its ticket, Debezium finds no more rows. After a real stop, 3.0 would begin the next table at this one's position.
+    -- Without the ticket, Debezium's query finds no more rows. After a real stop signal, Debezium 3.0 would start the next table at the key
+    -- that it had reached in this table.
     update debezium.request set is_held = true, ticket = null, ended_at = null
      where not is_blocking and (entries = '{}' or table_id = any (named));
   elsif named = '{}' then

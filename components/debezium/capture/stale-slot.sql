@@ -1,7 +1,7 @@
--- A primary that a switchover turned into a replica still has its own slot. The slot stands still, and while it exists PostgreSQL
--- copies no other one to that server: if the server became the primary again, changes would be in no event. So the server drops it
--- when it streams from the new primary, and PostgreSQL creates the copy.
--- On a replica, SQL runs only at a login. The operator and the probes log in to this database every few seconds.
+-- After a switchover, the former primary still has its own slot, which no longer advances. While that slot exists, PostgreSQL does not
+-- synchronize the new primary's slot to this server. If the server became the primary again, changes would never reach Kafka. So the server
+-- drops its slot once it streams from the new primary, and PostgreSQL then creates the synchronized copy. A login trigger does this,
+-- because no other trigger fires on a replica. The operator and the probes log in to this database every few seconds.
 \connect postgres
 set client_min_messages = warning;
 create schema if not exists debezium;
@@ -9,7 +9,8 @@ create schema if not exists debezium;
 create or replace function debezium.drop_stale_slot() returns event_trigger
   language plpgsql security definer set search_path = pg_catalog, pg_temp set debezium.slot = :'slot' as $$
 begin
-  -- One login at a time: a second one could acquire the new copy, which PostgreSQL does not release after an error that is caught.
+  -- Only one session may do this at a time. A second session could acquire the new copy of the slot, and PostgreSQL does not release a slot
+  -- after an error that is caught.
   if pg_is_in_recovery() and pg_try_advisory_xact_lock(hashtext('debezium.drop_stale_slot')) then
     perform pg_drop_replication_slot(slot_name) from pg_replication_slots
       where slot_name = current_setting('debezium.slot') and not synced and not active

@@ -77,7 +77,7 @@ begin
   );
 end $$;
 
--- The third fact: which partitions a DROP TABLE is about to drop. Afterwards, one whose rows were deleted looks like one with rows.
+-- The third fact: which partitions a DROP TABLE is about to drop. After the drop, an emptied partition looks like one with rows.
 -- The limits keep a long script cheap. A table that is left out is judged by the size of its file.
 create or replace function debezium.empty_tables_to_drop() returns oid[]
   language plpgsql set search_path = pg_catalog, pg_temp set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off as $$

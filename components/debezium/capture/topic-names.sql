@@ -1,9 +1,9 @@
--- Names of tables and columns. Debezium 3.0 reads names in the stream of changes byte by byte, so that names outside
--- ASCII are garbled: it does not find such a table's primary key, and its changes have no key. In a topic's name it
--- replaces every character, or byte, that is not an ASCII letter, a digit, `.`, `_` or `-` with `_`. So tables could
--- share a topic. A table that would is refused; for every other name that is not ASCII there is a warning.
+-- Checks the names of tables and columns. Debezium 3.0 reads names in the replication stream byte by byte, which garbles names that are not
+-- ASCII. It then cannot find the table's primary key, so the table's events have no key. In a topic's name, Debezium writes `_` for every
+-- character or byte other than an ASCII letter, a digit, `.`, `_` or `-`. Two tables could therefore share a topic. Such a table is
+-- refused, and any other name that is not ASCII causes a warning.
 
--- The topics of a table, without the prefix: of its changes, and of its rows in a snapshot.
+-- Returns a table's two topic names without the prefix: the topic of its changes, and the topic of its rows in a snapshot.
 create or replace function debezium.topics(schema name, table_name name) returns text[]
   language sql stable set search_path = pg_catalog, pg_temp as $$
   select array[
@@ -13,7 +13,7 @@ create or replace function debezium.topics(schema name, table_name name) returns
   ] from concat(schema, '.', table_name) name
 $$;
 
--- What is wrong with the names of a table and of its columns. A partition's events have the names of its table.
+-- Returns the problems with the names of a table and its columns. Partitions are skipped, because their events use their table's names.
 create or replace function debezium.problems_of_name(table_id regclass) returns table (is_fatal boolean, problem text)
   language plpgsql stable set search_path = pg_catalog, pg_temp set debezium.reserved_names = :'reserved' as $$
 declare
@@ -66,7 +66,7 @@ begin
       from pg_attribute where attrelid = table_id and attnum > 0 and not attisdropped and attname !~ '^[\x01-\x7f]*$' having count(*) > 0;
 end $$;
 
--- Most tables have plain names, and need no closer look. Of two tables that share a topic, at least one has not.
+-- Most tables have plain names, and can be skipped. If two tables share a topic, at least one of them has a name that is not plain.
 create or replace function debezium.problems_of_all_names() returns table (is_fatal boolean, problem text)
   language sql stable set search_path = pg_catalog, pg_temp set plan_cache_mode = force_generic_plan set jit = off
   set debezium.reserved_names = :'reserved' as $$

@@ -10,7 +10,7 @@ begin
   return string_to_array(nullif(current_setting('debezium.version'), ''), '.');
 end $$;
 
--- A type without its domains, and with their modifier.
+-- Resolves a domain to its base type, and keeps the domain's type modifier.
 create or replace function debezium.base_of(type oid) returns pg_type
   language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 declare
@@ -66,8 +66,9 @@ begin
   end is true;
 end $$;
 
--- Debezium looks up a type by its name without the schema. This is the type of another kind that it may find instead, such as the
--- row type of a table. `prevails` says that Debezium 3.0 prefers it at every start: it takes the one in `public`, or else the oldest.
+-- Debezium looks up a type by its name, without the schema. This function returns a type of another kind that Debezium may find instead,
+-- such as a table's row type. `prevails` is true if Debezium 3.0 chooses that type at every start: it prefers the type in `public`, and
+-- otherwise the oldest.
 create or replace function debezium.namesake_of(own pg_type, out id regtype, out prevails boolean)
   language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 begin

@@ -1,6 +1,6 @@
 -- Carries over what releases before 0.7.0 have stored. This runs once, while the declaration still has the former settings.
 
--- What 0.5.0 and earlier versions left pending.
+-- Convert the snapshots that 0.5.0 and earlier releases left pending.
 do $$
 begin
   if to_regclass('debezium.snapshot_request') is null then

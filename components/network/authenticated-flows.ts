@@ -27,7 +27,7 @@ export const redisFlows: readonly Flow[] = [
     to: only(redis, "redis"),
     egress: "allow-init-to-redis",
     ingress: "allow-redis-from-init",
-    reason: "The init Job forms the cluster.",
+    reason: "The init Job forms the Redis cluster.",
   },
 ];
 
@@ -114,7 +114,7 @@ export const searchFlows = ({ primary, brokers, nodes, workers }: SearchEnds): r
           to: { ...typesense, ports: { ...typesense.ports, ...peering.ports } },
           egress: "allow-typesense-peering",
           ingress: "allow-typesense-peering",
-          reason: "Several nodes replicate with Raft; a follower passes writes on to the leader.",
+          reason: "Typesense nodes replicate with Raft, and followers forward writes to the leader.",
         },
       ]
     : []),

@@ -10,26 +10,26 @@ export const redisBackupFlows = (store: Foreign): readonly Flow[] => [
     to: only(redis, "redis"),
     egress: "allow-backup-to-redis",
     ingress: "allow-redis-from-backup",
-    reason: "A backup reads the keys of every master.",
+    reason: "The backup Job reads the keys of every master.",
   },
   {
     from: redisBackup,
     to: store,
     egress: "allow-backup-to-object-store",
-    reason: "A backup is copied to the object store.",
+    reason: "The backup Job uploads the backup to the object store.",
   },
   {
     from: redisRestore,
     to: only(redis, "redis"),
     egress: "allow-restore-to-redis",
     ingress: "allow-redis-from-restore",
-    reason: "A restore writes the keys of a backup.",
+    reason: "The restore Job writes the keys of a backup.",
   },
   {
     from: redisRestore,
     to: store,
     egress: "allow-restore-to-object-store",
-    reason: "A restore reads the backup from the object store.",
+    reason: "The restore Job reads the backup from the object store.",
   },
 ];
 
@@ -47,18 +47,18 @@ export const typesenseBackupFlows = (store: Foreign): readonly Flow[] => [
     to: snapshots,
     egress: "allow-backup-to-typesense",
     ingress: "allow-typesense-from-backup",
-    reason: "A backup fetches the snapshot from the node.",
+    reason: "The backup Job fetches the snapshot from the node.",
   },
   {
     from: typesenseBackup,
     to: store,
     egress: "allow-backup-to-object-store",
-    reason: "A backup is copied to the object store.",
+    reason: "The backup Job uploads the backup to the object store.",
   },
   {
     from: typesenseRestore,
     to: store,
     egress: "allow-restore-to-object-store",
-    reason: "A restore reads the backup from the object store.",
+    reason: "The restore Job reads the backup from the object store.",
   },
 ];

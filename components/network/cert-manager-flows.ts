@@ -14,7 +14,7 @@ export const certManagerFlows = (settings: {
     from: certManager,
     to: apiServer(settings),
     egress: "allow-cert-manager-to-api-server",
-    reason: "cert-manager watches its objects, and writes certificates into Secrets.",
+    reason: "cert-manager watches its custom resources, and writes certificates into Secrets.",
   },
   {
     from: apiServer(settings),

@@ -20,7 +20,7 @@ type Client = Pick<ClientSettings, "namespace" | "podLabels" | "egressPolicy"> &
 /** An egress policy would cut pods in a namespace of others off from everything else, unless their egress is denied already. */
 function flowOf({ name, namespace, podLabels: pods, egressPolicy }: Client, to: Endpoint, store: string): Flow {
   const [ingress, egress] = [`allow-${store}-from-clients`, `allow-client-${name}`];
-  const flow = { to, ingress, reason: "A client logs in with its own rights." };
+  const flow = { to, ingress, reason: "A service that is declared in `clients` connects with its own login." };
   if (isOwnNamespace(namespace)) return { ...flow, from: { namespace, pods, ports: {} }, egress };
   return { ...flow, from: { foreignNamespace: namespace, pods, ports: {} }, ...(egressPolicy && { egress }) };
 }
@@ -50,7 +50,7 @@ export function reconcilerFlows(stores: readonly ReconciledStore[], { primary }:
       to: typesense,
       egress: "allow-keys-to-typesense",
       ingress: "allow-typesense-from-keys",
-      reason: "A pod maintains the clients' API keys.",
+      reason: "A dedicated pod keeps the clients' API keys in Typesense up to date.",
     },
   };
   return stores.flatMap((store) => flows[store] ?? []);

@@ -55,7 +55,7 @@ export const cloudNativePgFlows = (settings: CloudNativePgFlowSettings): readonl
     egress: "allow-pg-replication",
     ingress: "allow-pg-replication",
     reason:
-      "Instances replicate. A primary without API server stops itself unless its peers answer on the status port.",
+      "The replicas stream from the primary. A primary that cannot reach the API server shuts down unless the other instances answer on the status port.",
   },
   {
     from: initDatabase,
@@ -108,20 +108,20 @@ export const cloudNativePgFlows = (settings: CloudNativePgFlowSettings): readonl
           from: recoveryCheck,
           to: objectStore(settings.objectStore),
           egress: "allow-recovery-check-to-object-store",
-          reason: "After a recovery, a Job reads where the source's archive ends.",
+          reason: "After a recovery, a Job finds the end of the source cluster's WAL archive.",
         },
         {
           from: recoveryCheck,
           to: primary,
           egress: "allow-recovery-check-to-primary",
           ingress: "allow-from-recovery-check",
-          reason: "The same Job reads where the recovery ended.",
+          reason: "After a recovery, a Job asks the recovered database how far it has replayed the WAL.",
         },
         {
           from: drill,
           to: objectStore(settings.objectStore),
           egress: "allow-drill-to-object-store",
-          reason: "A drill downloads the newest base backup and the WAL since.",
+          reason: "A drill downloads the newest base backup and the WAL that was archived after it.",
         },
       ]
     : []),
@@ -154,7 +154,7 @@ const operatorFlows = (settings: CloudNativePgFlowSettings): readonly Flow[] => 
     from: cloudNativePg,
     to: apiServer(settings),
     egress: "allow-operator-to-api-server",
-    reason: "The operator watches its objects, and creates pods, Services and Secrets.",
+    reason: "The operator watches its custom resources, and creates pods, Services and Secrets.",
   },
   ...(settings.objectStore ? pluginFlows(settings) : []),
 ];

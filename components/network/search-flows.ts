@@ -49,5 +49,5 @@ const peeringFlow: Flow = {
   to: peering,
   egress: "allow-typesense-peering",
   ingress: "allow-typesense-peering",
-  reason: "Several nodes (`typesense.replicas`) replicate with Raft, which requires no API key.",
+  reason: "Typesense nodes (`typesense.replicas`) replicate with Raft, which requires no API key.",
 };

@@ -15,7 +15,8 @@ export const statefulSetKafkaFlows: readonly Flow[] = [
     to: only(broker, "redis", "cluster-bus", "internal", "client"),
     egress: "allow-egress-to-broker",
     ingress: "allow-from-backend",
-    reason: "Backend services use Redis and Kafka, without the KRaft controllers, which have no authentication.",
+    reason:
+      "Backend services use Redis and Kafka. They cannot reach the KRaft controllers, which have no authentication.",
   },
   {
     from: broker,

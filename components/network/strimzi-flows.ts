@@ -51,33 +51,33 @@ export const strimziFlows = (settings: StrimziFlowSettings): readonly Flow[] => 
     egress: "allow-kafka-internal",
     ingress: "allow-kafka-internal",
     reason:
-      "Brokers and controllers replicate metadata and partitions. Without the replication port, all is Ready and no partition has its replicas.",
+      "Brokers and controllers replicate metadata and partitions. Without the replication port, all pods become ready but no partition is replicated.",
   },
   {
     from: kafkaNodes,
     to: apiServer(settings),
     egress: "allow-kafka-to-api-server",
-    reason: "Brokers and controllers read their certificates from Secrets, and brokers their node's zone.",
+    reason: "Brokers and controllers read their certificates from Secrets, and brokers look up their node's zone.",
   },
   {
     from: entityOperator,
     to: only(kafkaNodes, "replication"),
     egress: "allow-entity-operator-to-kafka",
     ingress: "allow-kafka-from-entity-operator",
-    reason: "The topic and the user operator create topics, users and their access.",
+    reason: "Strimzi's topic and user operators create topics, users and ACLs.",
   },
   {
     from: entityOperator,
     to: cruiseControl,
     egress: "allow-entity-operator-to-cruise-control",
     ingress: "allow-cruise-control-from-entity-operator",
-    reason: "The topic operator has Cruise Control change the number of a topic's replicas.",
+    reason: "The topic operator asks Cruise Control to change a topic's replication factor.",
   },
   {
     from: entityOperator,
     to: apiServer(settings),
     egress: "allow-entity-operator-to-api-server",
-    reason: "The topic and the user operator watch their objects.",
+    reason: "Strimzi's topic and user operators watch their custom resources.",
   },
   {
     from: cruiseControl,
@@ -93,7 +93,7 @@ export const strimziFlows = (settings: StrimziFlowSettings): readonly Flow[] => 
           from: strimzi,
           to: apiServer(settings),
           egress: "allow-operator-to-api-server",
-          reason: "The operator watches its objects, and creates pods, Services and Secrets.",
+          reason: "The operator watches its custom resources, and creates pods, Services and Secrets.",
         },
       ]
     : []),

@@ -43,7 +43,7 @@ import { deployedTarget, otherLayers } from "../pulumi/layers.ts";
 import { hasMonitoring } from "../pulumi/monitoring.ts";
 import { clusterOf, connectionsIn, deployedStack, reporterOf, type DeployedStack } from "../pulumi/stores.ts";
 import { commandsFor, kubectlHint, startHint, stateDirectory, type Target } from "../pulumi/target.ts";
-import { print } from "../terminal/print.ts";
+import { print, printStyled } from "../terminal/print.ts";
 import { kubectlFor } from "./connect.ts";
 import { anyWorker, askWorker } from "./search.ts";
 
@@ -88,7 +88,7 @@ export async function statusCommand(given: Target): Promise<number> {
     ]),
   );
   show(joined(reports));
-  console.log(summary(problems, process.stdout.isTTY ? process.stdout.columns : undefined));
+  printStyled(summary(problems, process.stdout.isTTY ? process.stdout.columns : undefined));
   return hasFailure(problems) ? 1 : 0;
 }
 

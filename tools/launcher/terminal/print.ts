@@ -14,6 +14,8 @@ export function forPackage(text: string): string {
 export const displayed = (message: string): string => printable(isPackage ? forPackage(message) : message);
 
 export const print = (message: string): void => console.log(displayed(message));
+/** Prints text with the launcher's own colours. The caller must have passed each part of it through {@link displayed}. */
+export const printStyled = (text: string): void => console.log(text);
 export const printError = (message: string): void => console.error(displayed(message));
 
 /** Prints a store's data, in which "npm start" is not a command of ours. Only a terminal gets it escaped. */

@@ -34,6 +34,11 @@ test("the package has the commands, whose state is in the caller's folder", asyn
   expect(readdirSync(user.folder)).toContain(".state");
 });
 
+test("the package has the roles for an administrator to apply", async () => {
+  const roles = await user.type("kubectl apply --dry-run=server --filename node_modules/bana-data-layer/dist/docs");
+  expect(roles).toMatch(/bana-data-layer-deployer.*bana-data-layer-preview/s);
+});
+
 test("the package makes the data layer in another program, with one SDK", async () => {
   copy("installed.mjs");
   expect(await user.type("node installed.mjs")).toMatch(

@@ -19,6 +19,7 @@ async function build() {
   for (const file of await readdir(root)) if (/^Pulumi\..*yaml$/.test(file)) await copy(file);
   for (const part of ["bin", "mandatory.json", "package.json", "PulumiPolicy.yaml"]) await copy(join("policies", part));
   await cp(join(root, "policies", "README.md"), join(dist, "policies", "README.md"));
+  for (const role of ["deployer", "preview"]) await copy(join("docs", `${role}-role.yaml`));
   await writeManifest();
   await writeWorkerProgram();
 }

@@ -67,6 +67,16 @@ test.each([
   expect(printed).toMatch(/^pod .*nx-redis-0.*^store .*Redis.*^object +differs +Secret nx-broker\/login: missing/ms);
 });
 
+test("the events of the operators' namespaces are needed only for an unhealthy pod there", async () => {
+  const outside = /(nx-operators|cert-manager|strimzi)\/events/;
+  const operator = { ...pod, metadata: { namespace: "cert-manager", name: "webhook", uid: "b" } };
+  const withOperator = (ready: string) =>
+    status(outside, [...objects, { ...operator, status: { conditions: [{ type: "Ready", status: ready }] } }]);
+  expect(await withOperator("True")).not.toContain("HTTP 403");
+  jest.resetModules();
+  expect(await withOperator("False")).toMatch(/^events +unknown .*cert-manager/m);
+});
+
 test("without the state, the cluster is still checked", async () => {
   expect(await status(/^state$|batch/)).toMatch(/^pod .*^stack +unknown +not logged in.*^backups /ms);
 });

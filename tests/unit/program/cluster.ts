@@ -17,7 +17,7 @@ export interface TestObject {
   readonly [field: string]: unknown;
 }
 
-const pluralOf = ({ kind }: TestObject) =>
+export const pluralOf = ({ kind }: TestObject): string =>
   `${kind.toLowerCase().replace(/y$/, "ie")}${kind.endsWith("s") ? "es" : "s"}`;
 
 /** Groups whose lists exist without an object; a list of custom resources needs a definition. */

@@ -1,7 +1,4 @@
 import { expect, test } from "@jest/globals";
-import { readFileSync } from "node:fs";
-import path from "node:path";
-import { parse } from "yaml";
 import { describeRights, rightFor } from "../../../components/cluster/rights.ts";
 import { observeObjects } from "../../../components/update/repairs.ts";
 import { withRunningStrimzi } from "../../../components/operators/running-version.ts";
@@ -10,26 +7,10 @@ import { withApiServer } from "../../../components/preflight/api-server.ts";
 import { findingsIn } from "../../../components/preflight/preflight.ts";
 import { settingsSchema } from "../../../components/settings/schema.ts";
 import { clusterAnswering } from "./cluster.ts";
+import { allows, rightsOf } from "./roles.ts";
 
-interface Rule {
-  readonly apiGroups: readonly string[];
-  readonly resources: readonly string[];
-  readonly verbs: readonly string[];
-}
-
-const file = path.resolve(import.meta.dirname, "../../../docs/preview-role.yaml");
-const { rules } = parse(readFileSync(file, "utf8")) as { rules: readonly Rule[] };
-
-function isGranted(request: string): boolean {
-  const { verb, resource } = rightFor(request);
-  const [plural = "", ...group] = resource.split(".");
-  return rules.some(
-    ({ apiGroups, resources, verbs }) =>
-      apiGroups.includes(group.join(".")) &&
-      (resources.includes("*") || resources.includes(plural)) &&
-      verbs.includes(verb),
-  );
-}
+const rights = rightsOf("preview");
+const isGranted = (request: string) => allows(rights, rightFor(request));
 
 const production = settingsSchema.parse({
   cluster: { context: "any" },

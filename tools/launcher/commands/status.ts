@@ -14,7 +14,7 @@ import { volumeProblems } from "../status/log-volumes.ts";
 import { LostPods } from "../status/pods-on-lost-nodes.ts";
 import { nodeReport } from "../status/node-reports.ts";
 import type { EndpointSlice } from "../status/operator-reports.ts";
-import { type Pod, podLines, podProblems, withoutRetried } from "../status/pod-lines.ts";
+import { isFine, type Pod, podLines, podProblems, withoutRetried } from "../status/pod-lines.ts";
 import { firingAlerts } from "../status/prometheus.ts";
 import { clusterChecks, driftChecks, endpointSlice, list } from "../status/cluster-checks.ts";
 import { generalKind } from "../status/headlines.ts";
@@ -94,9 +94,8 @@ export async function statusCommand(given: Target): Promise<number> {
 
 /** The nodes come first: a lost one explains most of what follows. */
 async function podReport(target: Target, api: ClusterApi): Promise<Report & { readonly lost: LostPods }> {
-  const [pods, events, { object: known }, { object: redis }] = await Promise.all([
+  const [pods, { object: known }, { object: redis }] = await Promise.all([
     list<Pod>(target, api, { apiVersion: "v1", kind: "Pod" }, "pods"),
-    list<FailedProbe>(target, api, { apiVersion: "v1", kind: "Event" }, "events"),
     api.lookUp<List<V1Node>>("/api/v1/nodes").catch(() => ({ object: undefined })),
     api.lookUp<V1ConfigMap>("/api/v1/namespaces/nx-broker/configmaps/nx-redis"),
   ]);
@@ -115,9 +114,24 @@ async function podReport(target: Target, api: ClusterApi): Promise<Report & { re
         ),
       );
   const current = withoutRetried(pods.items);
+  const events = await eventsAround(
+    api,
+    current.filter((pod) => !isFine(pod, keptJobs)),
+  );
   const lines = podLines(current, events.items, keptJobs, (pod) => lost.has(pod));
   const problems = podProblems(current, keptJobs, kubectl);
   return { ...joined([nodes, { lines, problems }, pods.unread, events.unread]), lost };
+}
+
+/** The events of these pods' namespaces. No others are read, because a deployer has no access to those of the operators. */
+async function eventsAround(api: ClusterApi, pods: readonly Pod[]) {
+  const namespaces = [...new Set(pods.map(({ metadata }) => metadata.namespace))];
+  const kind = { apiVersion: "v1", kind: "Event" };
+  const answers = await Promise.allSettled(namespaces.map((namespace) => api.list<FailedProbe>(kind, namespace)));
+  return {
+    items: answers.flatMap((each) => (each.status === "fulfilled" ? each.value : [])),
+    unread: joined(answers.flatMap((each) => (each.status === "rejected" ? unchecked("events", each.reason) : []))),
+  };
 }
 
 function storeChecks(target: Target, api: ClusterApi, { stack }: DeployedStack, lost: LostPods): Promise<Report>[] {

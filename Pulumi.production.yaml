@@ -10,6 +10,8 @@ config:
     debezium: quay.io/debezium/connect:3.7.1.Final
     # The default, 1.25.2, has known vulnerabilities. 1.26.1 ignores a client's search_path: docs/pooling.md.
     cloudNativePgPooler: ghcr.io/cloudnative-pg/pgbouncer:1.26.1
+    # Only tests the values of kafka.config. Keep it at the same version as kafka.strimzi.version.
+    kafka: apache/kafka:4.2.0
   bana-data-layer:operators:
     # Set `install` and the manifest's `sha256` to let this program install it: docs/install.md.
     strimzi: { mode: existing }
@@ -33,6 +35,11 @@ config:
     replicas: 3
   bana-data-layer:kafka:
     implementation: strimzi
+    strimzi:
+      # No Strimzi after 1.0 runs the default, 4.1.1.
+      version: 4.2.0
+      # Lets an upgraded layer return to Kafka 4.1. Remove this pin in an update of its own: docs/kafka-on-strimzi.md.
+      metadataVersion: 4.1-IV1
   bana-data-layer:debezium:
     workers: 2
   # The namespace of your Prometheus, run by its operator: docs/monitoring.md.

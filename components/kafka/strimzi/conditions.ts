@@ -39,3 +39,21 @@ export const explainFailures = (api: ClusterApi): pulumi.ErrorHook =>
     if (why) await log.error(`${object.kind} ${object.metadata.namespace ?? ""}/${object.metadata.name}: ${why}`);
     return false;
   });
+
+/** Says that Kafka has rejected the declared metadata version; undefined if it has not. */
+export function metadataFailure({ status }: Reconciled): string | undefined {
+  const failure = status?.conditions?.find(({ reason }) => reason === "MetadataUpdateFailed");
+  if (failure === undefined) return undefined;
+  return (
+    `Kafka keeps its former metadata version. Strimzi reports "${failure.message ?? ""}", and will try again. ` +
+    `The operator's log has the cause: see "Raise the metadata version" in docs/kafka-on-strimzi.md`
+  );
+}
+
+/** Strimzi reports `Ready` even if it could not change the metadata version, so Pulumi's wait does not notice that failure. */
+export const warnOfMetadataFailure = (api: ClusterApi): pulumi.ResourceHook =>
+  new pulumi.ResourceHook("warn-of-metadata-failure", async ({ newInputs }) => {
+    const live = await api.read<Reconciled>(newInputs as ObjectReference);
+    const failure = live && metadataFailure(live);
+    if (failure) await log.warn(failure);
+  });

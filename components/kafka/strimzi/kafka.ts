@@ -15,7 +15,7 @@ import { applicationUser, clientUser, KafkaUser, mechanism, ownUsers, type Kafka
 import type { StoreContext } from "../../store/context.ts";
 import { transportOf } from "../../contract/tls.ts";
 import type { Endpoint } from "../../contract/endpoint.ts";
-import { explainFailures } from "./conditions.ts";
+import { explainFailures, warnOfMetadataFailure } from "./conditions.ts";
 import { refuseThreadJumps } from "./config.ts";
 import { customResource, reconciled } from "./custom-resource.ts";
 import { brokers, cluster, pools } from "./endpoints.ts";
@@ -179,7 +179,11 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
         // Its certificates and Services would go with it.
         protect,
         dependsOn: [...poolObjects, exporters, rebalance],
-        hooks: { beforeUpdate: [refuseThreadJumps()], onError: [this.#onError] },
+        hooks: {
+          beforeUpdate: [refuseThreadJumps()],
+          afterUpdate: [warnOfMetadataFailure(args.api)],
+          onError: [this.#onError],
+        },
         customTimeouts: { create: "20m", update: "60m" },
       },
     );

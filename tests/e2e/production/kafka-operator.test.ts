@@ -1,13 +1,14 @@
 /** Kafka under the real Strimzi, on three nodes, while clients write. */
 import { ApplicationPod } from "../support/application-pod.ts";
 import { eventually } from "../support/eventually.ts";
-import { kubectl } from "../support/kubernetes.ts";
+import { get } from "../support/kubernetes.ts";
 import { launch, tryLaunch } from "../support/launcher.ts";
-import { bringBack, drain, kill, nodeOf, noticedAsLost } from "../support/nodes/nodes.ts";
-import { redundant } from "../support/nodes/placement.ts";
+import { bringBack, drain, kill, noticedAsLost, workers } from "../support/nodes/nodes.ts";
+import { redundant, workloadPods } from "../support/nodes/placement.ts";
 import { Writers } from "../support/nodes/writers.ts";
-import { primaryPod } from "../support/production/cluster.ts";
-import { chooseStrimzi } from "../support/production/strimzi.ts";
+import { commandsOf } from "../support/page.ts";
+import { chooseStrimzi, kafkaServers, loggedVersion, serversScheduledSince } from "../support/production/strimzi.ts";
+import { paste } from "../support/runbook.ts";
 import { configure, copyOfConfiguration, planned, pulumi, tryPulumi } from "../support/stack.ts";
 import { expectOnlyVerifiedTls, expectToolsToConnect } from "../support/tls/checks.ts";
 
@@ -22,8 +23,39 @@ const tool = (command: string) => launch(["connect", "kafka", "--", ...command.s
 const events = "nx_seller_core.public.acknowledged";
 const failures: number[] = [];
 
+const page = "docs/kafka-on-strimzi.md";
+const shownVersions = async () => (await paste(commandsOf(page, "Show the versions").join("\n"))).trim();
+const finalizedMetadata = async () =>
+  /metadata\.version\s.*FinalizedVersionLevel: (\S+)/.exec(await tool("kafka-features.sh describe"))?.[1];
+
+/** Runs the commands in a section of the page, and returns the output of the last one. */
+async function follow(title: string): Promise<string> {
+  let output = "";
+  // The embedded cluster cannot pull Apache's image. Strimzi's has the same tools in the same folder.
+  for (const line of commandsOf(page, title, { "apache/kafka:": "quay.io/strimzi/kafka:1.0.1-kafka-" }))
+    output = await (line === "pulumi up" ? up() : pulumi(...line.split(" ").slice(1)));
+  return output;
+}
+
+/** The other stores only have to keep the streams flowing here. Other suites test them at their full size. */
+async function shrinkOtherStores(): Promise<void> {
+  await configure("redis.replicasPerMaster", "1");
+  await configure("redis.minReplicasToWrite", "0");
+  await configure("typesense.replicas", "1");
+  await configure("debezium.workers", "1");
+}
+
+/** Every worker has a broker and a controller. This one has neither the only Typesense node nor the only Debezium worker. */
+async function expendableNode(): Promise<string> {
+  const single = (await workloadPods()).filter(({ metadata }) => /^nx-(typesense|debezium)-/.test(metadata.name));
+  const node = workers.find((worker) => single.every(({ spec }) => spec.nodeName !== worker));
+  if (node === undefined) throw new Error("every worker runs a pod of Typesense or Debezium");
+  return node;
+}
+
 beforeAll(async () => {
   await chooseStrimzi();
+  await shrinkOtherStores();
   await configure("clients.reports.kafka.read[0]", events);
   await configure("clients.reports.kafka.write[0]", "reports.");
   await writers.deploy();
@@ -45,20 +77,36 @@ test("a client has its rights, and no others", async () => {
   expect(await ask("send", events)).toEqual(refused);
 });
 
-test("kafka.config takes effect, and the next reconciliation restarts no broker", async () => {
-  const servers = ["--namespace=nx-broker", "--selector=strimzi.io/name=nx-kafka"];
-  const uids = () => kubectl(["get", "pods", ...servers, "--output=jsonpath={.items[*].metadata.uid}"]);
+test("the upgrade to Kafka 4.2.0 restarts each server once, keeps the metadata version, and applies kafka.config", async () => {
+  expect(await shownVersions()).toBe("4.1.1 4.1-IV1");
+  // These settings share the upgrade's rolling restart, which takes minutes.
   await configure('kafka.config["num.io.threads"]', "16");
   // Read-only, and not spelled as Kafka reports it.
   await configure('kafka.config["auto.leader.rebalance.enable"]', "FALSE");
-  await up();
+  const began = Date.now();
+  await follow("Run the new version");
+
+  // Nothing waits here, because the update must have waited.
+  const servers = await kafkaServers();
+  expect(await shownVersions()).toBe("4.2.0 4.1-IV1");
+  expect(await Promise.all(servers.map(loggedVersion))).toEqual(Array(6).fill("4.2.0"));
+  expect(await finalizedMetadata()).toBe("4.1-IV1");
+  expect(await serversScheduledSince(began)).toEqual(servers.map(({ metadata }) => metadata.name).sort());
   const inForce = await tool("kafka-configs.sh --describe --all --broker 0");
   expect(inForce).toContain(" num.io.threads=16 ");
   expect(inForce).toContain(" auto.leader.rebalance.enable=false ");
+  await writers.flow();
+});
+
+test("removing the pin raises the metadata version without a restart, and the whole upgrade has lost nothing", async () => {
+  const uids = async () => (await kafkaServers()).map(({ metadata }) => metadata.uid);
   const before = await uids();
-  await configure("kafka.strimzi.cruiseControl.requests.cpu", "90m");
-  await up();
-  expect(await uids()).toBe(before);
+  expect(await follow("Raise the metadata version")).toContain("the metadata version 4.1-IV1 rises");
+  expect(await shownVersions()).toBe("4.2.0 4.2-IV1");
+  expect(await finalizedMetadata()).toBe("4.2-IV1");
+  expect(await writers.losses()).toEqual([]);
+  // This reconciliation would also have restarted the servers if kafka.config differed from what Kafka reports.
+  expect(await uids()).toEqual(before);
 });
 
 test("a number of threads that Kafka would reject is refused", async () => {
@@ -70,13 +118,13 @@ test("a number of threads that Kafka would reject is refused", async () => {
 });
 
 test("a drain ends, and loses nothing", async () => {
-  await drain("worker-2");
+  await drain(await expendableNode());
   await redundant();
   expect(await writers.losses()).toEqual([]);
 });
 
 test("while a node is dead, writes go on, status fails, and an update adds a user's right", async () => {
-  const node = await nodeOf(await primaryPod());
+  const node = await expendableNode();
   await kill(node);
   failures.push(Date.now());
   try {
@@ -90,16 +138,24 @@ test("while a node is dead, writes go on, status fails, and an update adds a use
     await bringBack(node);
   }
   await redundant();
-  await up();
   expect(await writers.losses(...failures)).toEqual([]);
-  expect(await planned()).toEqual([]);
 });
 
-test.each(["offered", "required"])("the step to tls.mode %s keeps all streams flowing", async (mode) => {
+async function stepTo(mode: string): Promise<void> {
   await configure("tls.mode", mode);
   await up();
   await writers.flow();
   await writers.restart();
+}
+
+test("the next update waits for Kafka again, and its step to tls.mode offered keeps all streams flowing", async () => {
+  await stepTo("offered");
+  const { metadata } = await get("kafka", { namespace: "nx-broker", name: "nx" });
+  expect(metadata.annotations).not.toHaveProperty(["pulumi.com/skipAwait"]);
+});
+
+test("the step to tls.mode required keeps all streams flowing, and a preview then shows no change", async () => {
+  await stepTo("required");
   expect(await planned()).toEqual([]);
 });
 

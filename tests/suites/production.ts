@@ -1,4 +1,4 @@
-import { fewOtherPods, forWriters } from "./settings.ts";
+import { fewerReplicas, fewOtherPods, forWriters } from "./settings.ts";
 import { ofClients, ofParameters, ofTls, type Suite } from "./suite.ts";
 
 const production = (...files: readonly string[]) => files.map((file) => `production/${file}`);
@@ -73,6 +73,7 @@ export const productionSuites: readonly Suite[] = [
     name: "production-gaps",
     minutes: 45,
     stack: "local-production",
+    settings: { ...fewOtherPods, "debezium.workers": 2 },
     files: production("cdc-completeness"),
     covers: ["components/debezium", "docs/events.md"],
   },
@@ -115,6 +116,7 @@ export const productionSuites: readonly Suite[] = [
     name: "production-settings",
     minutes: 33,
     stack: "local-production",
+    settings: fewerReplicas,
     files: production("client-rights", "server-parameters"),
     covers: [...ofClients, ...ofParameters],
   },
@@ -123,6 +125,7 @@ export const productionSuites: readonly Suite[] = [
     minutes: 49,
     stack: "local-production",
     startsEmpty: true,
+    settings: fewerReplicas,
     files: production("tls-steps"),
     covers: ofTls,
   },
@@ -131,6 +134,7 @@ export const productionSuites: readonly Suite[] = [
     minutes: 34,
     stack: "local-production",
     startsEmpty: true,
+    settings: fewerReplicas,
     files: production("tls-required"),
     covers: ofTls,
   },

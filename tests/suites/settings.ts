@@ -30,3 +30,6 @@ export const fewOtherPods: SettingValues = {
   "typesense.replicas": 1,
   "debezium.workers": 1,
 };
+
+/** For tests that restart every store several times. Each store still replicates, with fewer pods to wait for. */
+export const fewerReplicas: SettingValues = { "redis.replicasPerMaster": 1, "redis.minReplicasToWrite": 0 };

@@ -5,6 +5,7 @@ import { mergeConfiguration } from "./configuration-file.ts";
 import { eventually } from "./eventually.ts";
 import { apply, get, kubectl, replacePod, type Pod } from "./kubernetes.ts";
 import { launch, tryLaunch } from "./launcher.ts";
+import { testOnLocal } from "./on-local.ts";
 import { blocksOf } from "./page.ts";
 import { secretData } from "./postgresql.ts";
 import { configure, planned, pulumi, takeOverWithEmptyState, tryPulumi, unset } from "./stack.ts";
@@ -128,7 +129,7 @@ export function describeClientRights({ before, disrupt }: Steps): void {
     expect(await ask("produce", "reports.daily", "7")).toEqual([0]);
   });
 
-  test("it sees no other topic, and writes no change event", async () => {
+  testOnLocal("it sees no other topic, and writes no change event", async () => {
     await eventually(
       async () => expect(await askApplication("topics")).toContain("nx_seller_core.payment.cards"),
       patience,
@@ -148,7 +149,7 @@ export function describeClientRights({ before, disrupt }: Steps): void {
     expect(await kubectl(["get", "networkpolicies", "--namespace", namespace, "--output=name"])).toBe("");
   });
 
-  test("the policies of docs/network.md admit an ingress controller to a service", async () => {
+  testOnLocal("the policies of docs/network.md admit an ingress controller to a service", async () => {
     const controller = pod("controller", { namespace, labels: labelled("ingress-nginx"), secret: secret.name });
     const policies = blocksOf("docs/network.md", "Policies of your own", "yaml").join("---\n");
     await controller.start();
@@ -171,7 +172,7 @@ export function describeClientRights({ before, disrupt }: Steps): void {
     expect(await ask("redis", "get reports:a", "get reports:b", "get {reports}:sums:id")).toEqual(["1", "2", "1"]);
   });
 
-  test("a state that takes the layer over keeps its passwords", async () => {
+  testOnLocal("a state that takes the layer over keeps its passwords", async () => {
     const variables = await secretData(secret);
     await takeOverWithEmptyState();
     await up();
@@ -217,7 +218,7 @@ export function describeClientRights({ before, disrupt }: Steps): void {
     expect(await status()).not.toContain(noSchema);
   });
 
-  test("after a rotation in an update that fails elsewhere, its Secret and the shared one work", async () => {
+  testOnLocal("after a rotation in an update that fails elsewhere, its Secret and the shared one work", async () => {
     const former = [await secretData(secret), shared];
     const image = (await pulumi("config", "get", "--path", "bana-data-layer:images.debezium")).trim();
     await configure("images.debezium", "local.bana/none:1");

@@ -1,12 +1,14 @@
 /** The parameters of docs/parameters.md, on either stack. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { parseDocument } from "yaml";
 import { mandatoryPolicies } from "../../../tools/launcher/pulumi/policy-pack.ts";
 import { ApplicationPod } from "./application-pod.ts";
 import { mergeConfiguration } from "./configuration-file.ts";
 import { eventually } from "./eventually.ts";
 import { kubectl, list, type Pod } from "./kubernetes.ts";
 import { launch } from "./launcher.ts";
+import { isLocal, testOnLocal } from "./on-local.ts";
 import { blocksOf } from "./page.ts";
 import { redisCli } from "./redis.ts";
 import { session } from "./session.ts";
@@ -17,6 +19,13 @@ const block = (language: string) => blocksOf("docs/parameters.md", "Set them", l
 const application = new ApplicationPod("tuned", "client-rights.mjs");
 const asApplication = async (...statements: string[]): Promise<unknown> =>
   JSON.parse(await application.run(["sql", ...statements], { timeout: 60 }));
+
+/** Redis and Kafka get their parameters in the same way on both stacks, so only `local` restarts them. */
+function setParameters(): void {
+  const sections = parseDocument(block("yaml"));
+  if (!isLocal()) for (const store of ["redis", "kafka"]) sections.delete(`bana-data-layer:${store}`);
+  mergeConfiguration(String(sections));
+}
 
 /** The stores' pods, with how often their containers have restarted. */
 const servers = async () =>
@@ -36,12 +45,12 @@ async function failedUpdate(): Promise<string> {
  */
 export function describeServerParameters(restart: string, sql: (statements: string) => Promise<string>): void {
   beforeAll(async () => {
-    mergeConfiguration(block("yaml"));
+    setParameters();
     await application.start();
   });
   afterAll(() => application.remove());
 
-  test("what the servers reject ends the update with their words, and stops no pod", async () => {
+  testOnLocal("what the servers reject ends the update with their words, and stops no pod", async () => {
     const before = await servers();
     await configure("postgresql.parameters.max_locks_per_transaction", "many");
     await configure("redis.config.auto-aof-rewrite-min-size", "large");
@@ -50,12 +59,16 @@ export function describeServerParameters(restart: string, sql: (statements: stri
     expect(said).toContain('postgresql.parameters: invalid value for parameter "max_locks_per_transaction": "many"');
     expect(said).toMatch(/redis\.config: .*auto-aof-rewrite-min-size.*argument must be a memory value/);
     expect(said).toContain("kafka.config: Invalid value long for configuration offsets.retention.minutes");
+    expect(await servers()).toEqual(before);
+  });
 
-    mergeConfiguration(block("yaml"));
+  test("an extension or a value that PostgreSQL's image does not accept ends the update, and stops no pod", async () => {
+    const before = await servers();
+    setParameters();
     await configure("postgresql.extensions[2]", "postgis");
     expect(await failedUpdate()).toContain('extension "postgis" is not available');
 
-    mergeConfiguration(block("yaml"));
+    setParameters();
     const ofLibrary = 'postgresql.parameters["pg_stat_statements.track"]';
     await configure(ofLibrary, "everything");
     const ignored = await failedUpdate();
@@ -64,8 +77,8 @@ export function describeServerParameters(restart: string, sql: (statements: stri
     expect(await servers()).toEqual(before);
   });
 
-  test("the preview says what restarts, and the policy pack needs the page's exemption", async () => {
-    mergeConfiguration(block("yaml"));
+  testOnLocal("the preview says what restarts, and the policy pack needs the page's exemption", async () => {
+    setParameters();
     const [pack = "", folder = "", option = "", mandatory = ""] = mandatoryPolicies;
     const exempt = join(session().stateDir, "policies.json");
     const given = JSON.parse(readFileSync(mandatory, "utf8")) as object;
@@ -74,19 +87,22 @@ export function describeServerParameters(restart: string, sql: (statements: stri
     expect(blocked).toMatchObject({ stdout: expect.stringContaining("has no limits.cpu") as unknown });
     expect(blocked.code).not.toBe(0);
     const preview = await pulumi("preview", pack, folder, option, exempt);
-    expect(preview).toContain(restart);
     expect(preview).toContain("StatefulSet nx-broker/nx-redis restarts its pods");
     expect(preview).toContain("StatefulSet nx-broker/nx-kafka restarts its pods");
   });
 
-  test("the right values heal it, and reach the servers", async () => {
-    await pulumi(...up);
+  test("the right values heal it, and reach PostgreSQL", async () => {
+    expect(await pulumi("up", "--yes", "--suppress-outputs")).toContain(restart);
     const shown = ["max_wal_size", "max_locks_per_transaction", "statement_timeout"].map((name) => `show ${name}`);
     // The pooler's sessions keep their defaults until their lifetime ends.
     await eventually(async () => expect(await asApplication(...shown)).toEqual([["1GB"], ["128"], ["30s"]]));
     expect(await asApplication("select similarity('chair', 'chair')")).toEqual([[1]]);
     expect(await sql("show statement_timeout; select count(*) > 0 from public.pg_buffercache")).toBe("0\nt");
+    expect(await planned()).toEqual([]);
+    await eventually(() => launch(["status"]), { timeout: 240 });
+  });
 
+  testOnLocal("the values also reach Redis and Kafka", async () => {
     const node = { namespace: "nx-broker", name: "nx-redis-0" };
     expect(await redisCli(node, "config", "get", "auto-aof-rewrite-min-size")).toContain(String(85 * 2 ** 20));
     const limits = "--output=jsonpath={.spec.containers[0].resources.limits}";
@@ -94,8 +110,6 @@ export function describeServerParameters(restart: string, sql: (statements: stri
 
     const describe = ["kafka-configs.sh", "--describe", "--all", "--entity-type=brokers", "--entity-name=0"];
     expect(await launch(["connect", "kafka", "--", ...describe])).toContain("offsets.retention.minutes=20160");
-    expect(await planned()).toEqual([]);
-    await eventually(() => launch(["status"]), { timeout: 240 });
   });
 
   test("removing extensions and a timeout drops nothing, and restarts nothing", async () => {

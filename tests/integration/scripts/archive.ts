@@ -13,12 +13,12 @@ import type { CommandResult } from "./server.ts";
 
 const [sidecar, server] = [barmanCloudSidecar.filesystem, cloudNativePgPostgresql.filesystem];
 /** Both images in one, so that the server can call Barman as its plugin would. */
-const filesystem: typeof sidecar = {
+const filesystem: typeof server = {
   ...sidecar,
   binaries: {},
   links: { ...sidecar.links, ...server.links },
   ...(server.debian && {
-    debian: { ...server.debian, packages: [...server.debian.packages, ...(sidecar.debian?.packages ?? [])] },
+    debian: { ...server.debian, packages: [...server.debian.packages, ...sidecar.debian.packages] },
   }),
 };
 const image = { cacheDir: cacheDirectory(), name: "archive-root", inputs: filesystem as Inputs };

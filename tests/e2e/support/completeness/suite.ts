@@ -3,6 +3,7 @@ import { debezium, loseSlot } from "../cdc.ts";
 import { eventually } from "../eventually.ts";
 import { exec, follow, kubectl, list, type Named, type Pod } from "../kubernetes.ts";
 import { launch, tryLaunch } from "../launcher.ts";
+import { testOnLocal } from "../on-local.ts";
 import { containerProcess, freeze } from "../processes.ts";
 import { configure, pulumi, unset } from "../stack.ts";
 import { Copies, deadline, fillLarge, keyed, keyless, large, small, type Sql } from "./copies.ts";
@@ -160,9 +161,13 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     await sql(fillLarge);
   });
 
-  // Every case runs with the newer Debezium. Version 3.0 repeats one restart and one failure of each snapshot method.
-  const repeated = ["the pod is deleted", "a column is dropped", "a later table loses a column"];
-  const chosen = cases.filter(([, interruption]) => !hasOldDebezium || repeated.includes(interruption));
+  // Version 3.0 runs one restart and one failure of each snapshot method. The newer version restarts a call by the harsher kill.
+  const onOld = ["the pod is deleted", "a column is dropped", "a later table loses a column"];
+  const chosen = cases.filter(([way, interruption]) =>
+    hasOldDebezium
+      ? onOld.includes(interruption)
+      : !(way === "a call sends tables" && interruption === "the pod is deleted"),
+  );
 
   test.each(chosen.map(([way, interruption, cause]) => ({ way, interruption, cause })))(
     "$way, and $interruption",
@@ -202,7 +207,7 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     await expectEqualAndGreen();
   });
 
-  test("a table that is moved away and back, with deletes in between", async () => {
+  testOnLocal("a table that is moved away and back, with deletes in between", async () => {
     const away = large.replace("sale", "test");
     await sql(
       `alter table ${large} set schema test; delete from ${away} where id < 100; alter table ${away} set schema sale`,

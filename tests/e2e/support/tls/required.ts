@@ -5,6 +5,7 @@ import { eventually } from "../eventually.ts";
 import { kubectl } from "../kubernetes.ts";
 import { tryLaunch } from "../launcher.ts";
 import { configureWriters, type Writers } from "../nodes/writers.ts";
+import { testOnLocal } from "../on-local.ts";
 import { paste, runbookBlock } from "../runbook.ts";
 import { configure, planned, pulumi, takeOverWithEmptyState } from "../stack.ts";
 import { expectToolsToConnect, publishedCa, up } from "./checks.ts";
@@ -30,7 +31,7 @@ export function describeRequiredTls(writers: Writers, minutes: number): void {
     await expectToolsToConnect();
   });
 
-  test("a client needs only its Secret", async () => {
+  testOnLocal("a client needs only its Secret", async () => {
     const client = new ApplicationPod("reports", "client-rights.mjs", {
       namespace: "nx-backend",
       secret: "nx-client-reports",
@@ -40,7 +41,7 @@ export function describeRequiredTls(writers: Writers, minutes: number): void {
     await client.remove();
   });
 
-  test("the runbook's commands show the mode, the certificates' end and Redis' state", async () => {
+  testOnLocal("the runbook's commands show the mode, the certificates' end and Redis' state", async () => {
     const follow = (title: string, until?: string) => paste(runbookBlock(title, "Staging", 0, until));
     expect(await follow("Clear text is refused")).toBe("required");
     expect(await follow("An unfinished TLS step")).toMatch(/^nx-typesense-0 +required$/m);
@@ -48,7 +49,7 @@ export function describeRequiredTls(writers: Writers, minutes: number): void {
     expect(await follow("Redis refuses writes")).toMatch(/^role:master/m);
   });
 
-  test("a state that takes the layer over keeps the CA and the servers' certificates", async () => {
+  testOnLocal("a state that takes the layer over keeps the CA and the servers' certificates", async () => {
     const read = () =>
       Promise.all([
         publishedCa(),

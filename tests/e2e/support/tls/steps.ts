@@ -3,6 +3,7 @@ import { eventually } from "../eventually.ts";
 import { kubectl } from "../kubernetes.ts";
 import { launch, tryLaunch } from "../launcher.ts";
 import { stores, type Writers } from "../nodes/writers.ts";
+import { isLocal, testOnLocal } from "../on-local.ts";
 import { configure, copyOfConfiguration, planned, pulumi, tryPulumi } from "../stack.ts";
 import {
   expectExamplesToRun,
@@ -50,7 +51,7 @@ export function describeTlsSteps(
   beforeAll(() => writers.deploy());
   afterAll(() => writers.remove());
 
-  test("at off, each store's data can be read on the network, and a jump is refused", async () => {
+  testOnLocal("at off, each store's data can be read on the network, and a jump is refused", async () => {
     expect(await markersOnNetwork(writers)).toEqual(
       expect.arrayContaining([
         "kafka 29092",
@@ -89,12 +90,12 @@ export function describeTlsSteps(
     });
     await writers.restart();
     await eventually(async () => expect(await listed()).toEqual([expect.stringContaining("no client.")]));
-    await expectExamplesToRun();
+    if (isLocal()) await expectExamplesToRun();
   });
 
   test("the page's policies keep the replica when the internal ports are closed", closeInternalPorts);
 
-  test("the next update finishes a step to required that was killed", async () => {
+  testOnLocal("a step to required that was killed is reported, and cannot be skipped", async () => {
     await configure("tls.mode", "required");
     const modes = [
       "get",
@@ -105,6 +106,9 @@ export function describeTlsSteps(
     await killedUp(longAgo, async () => (await kubectl(modes)).includes("required"));
     await expectRefusal("off");
     expect((await tryLaunch(["status"])).stdout).toMatch(/^tls +changing.*from offered to required/m);
+  });
+
+  test("the next update completes the step to required", async () => {
     expect(await step("required", longAgo)).toContain("Still in clear text");
     await writers.restart();
   });
@@ -132,7 +136,7 @@ export function describeTlsSteps(
 
   test("status and connect work", expectToolsToConnect);
 
-  test("a step with an image that cannot start warns, and its error and status say who is cut off", async () => {
+  testOnLocal("a step with an image that cannot start warns, and its error and status say who is cut off", async () => {
     const file = copyOfConfiguration("mistyped");
     await configure("tls.mode", "offered", file);
     await configure("images.kafka", "local.bana/mistyped:4.1.1", file);

@@ -17,7 +17,7 @@ const scripts = path.resolve(import.meta.dirname, "../../../components/postgresq
 
 /** Python and psycopg2 of the watchdog's image. */
 const { debian } = barmanCloudSidecar.filesystem;
-const filesystem = { ...(debian && { debian }) };
+const filesystem = { debian };
 const image = { cacheDir: cacheDirectory(), name: "watchdog-root", inputs: filesystem as Inputs };
 
 beforeAll(async () => {

@@ -164,8 +164,9 @@ export function testObstacles(capture: Capture): void {
   ])("when %s stops capture, the worker's check names the table and the way out", async (_, settings, type, value) => {
     await capture.restart(settings);
     await capture.connector.takeLog("columns.log");
-    await unchecked(`create type sale.method as enum ('card'); ${created(`"theValue" ${type}`)};
-      insert into ${table} values (1, ${value}); update ${table} set id = id`);
+    await unchecked(`create type sale.method as enum ('card'); ${created(`"theValue" ${type}`)}`);
+    // In one transaction, Debezium could read the row before the table is visible, and would take the column for a nullable one.
+    await unchecked(`insert into ${table} values (1, ${value}); update ${table} set id = id`);
     await expect(capture.settle()).rejects.toThrow("Capture has stopped");
 
     writeFileSync(path.join(pod.folder, "columns.log"), await capture.connector.takeLog("columns.log"));

@@ -21,6 +21,7 @@ export const slowFiles = [
   "tests/unit/pages/settings-type",
   "tests/unit/pipelines",
   "tests/unit/program/cluster-access",
+  "tests/unit/program/deployer-role",
   "tests/unit/program/exec",
   "tests/unit/program/installed",
   "tests/unit/program/kubeconfig",

@@ -177,6 +177,9 @@ export const localSuites: readonly Suite[] = [
       "tools/package",
       "tests/runner/context.ts",
       "docs/quickstart.md",
+      "docs/install.md",
+      "docs/deployer-role.yaml",
+      "docs/preview-role.yaml",
     ],
   },
   {

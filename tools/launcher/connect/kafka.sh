@@ -35,5 +35,10 @@ case $tool in
   kafka-leader-election.sh) option=--admin.config ;;
   *) option=--command-config ;;
 esac
+# From Kafka 4.2 on, these tools take the common option, and print a warning among their output if they get the older one.
+case $(echo /opt/kafka/libs/kafka-clients-*.jar) in
+  */kafka-clients-3.* | */kafka-clients-4.[01].*) ;;
+  *) option=--command-config ;;
+esac
 [ -z "$KAFKA_CLIENT" ] || set -- "$option" "$KAFKA_CLIENT" "$@"
 exec "$tool" --bootstrap-server "$KAFKA" "$@"

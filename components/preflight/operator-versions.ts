@@ -119,15 +119,18 @@ const checkKafka: Check = async (cluster, settings, planned) => {
 const checkKafkaMetadata: Check = async (cluster, settings, planned) => {
   const [kafka] = ofKind("Kafka", planned);
   const live = (kafka && (await liveObject(cluster, kafka)).object) as
-    Sent<{ status: { kafkaMetadataVersion: string } }> | undefined;
+    Sent<{ spec: { kafka: { metadataVersion: string } }; status: { kafkaMetadataVersion: string } }> | undefined;
   const now = live?.status?.kafkaMetadataVersion;
   const { version, metadataVersion = version } = settings.kafka.strimzi;
   const step = now === undefined ? 0 : releaseLine(metadataVersion) - releaseLine(now);
   if (now === undefined || step === 0) return [];
   const keep = `To keep it: ${setCommand("kafka.strimzi.metadataVersion", now)}`;
-  const text =
-    step > 0 ? "rises, after which no earlier Kafka can run" : "cannot be decreased, and no earlier Kafka can run it";
-  return [warning(`kafka.strimzi: the metadata version ${now} ${text}. ${keep}`)];
+  const subject = `kafka.strimzi: the metadata version ${now}`;
+  if (step > 0) return [warning(`${subject} rises, after which no earlier Kafka can run. ${keep}`)];
+  // Kafka may accept a lower version, but an earlier Kafka still crashes on the record of the higher one in the metadata log.
+  const isDeclaredAlready = live?.spec?.kafka?.metadataVersion === metadataVersion;
+  const text = `${subject} cannot be decreased, and no earlier Kafka can run it, so do not lower kafka.strimzi.version either. ${keep}`;
+  return [errorUnless(isDeclaredAlready, text)];
 };
 
 export const operatorVersionChecks = [checkUntested, checkFailover, checkRestores, checkKafka, checkKafkaMetadata];

@@ -23,7 +23,9 @@ export const images = z.strictObject({
     .default("ghcr.io/cloudnative-pg/pgbouncer:1.25.2"),
   redis: image().describe("Redis 7").default("redis:7-alpine"),
   kafka: image()
-    .describe("Kafka 4.1. With Strimzi, this image is used only by the Job that tests the values of `kafka.config`")
+    .describe(
+      "Kafka 4.1 or later. With Strimzi, this image is used only by the Job that tests the values of `kafka.config`",
+    )
     .default("apache/kafka:4.1.1"),
   typesense: image()
     .describe("Typesense. With `tls.mode: required`, the image must contain `openssl` for backups to work")

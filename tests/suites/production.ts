@@ -207,8 +207,14 @@ export const productionSuites: readonly Suite[] = [
     stack: "local-production",
     nodes: 3,
     startsEmpty: true,
+    settings: { ...fewOtherPods, ...fewerReplicas },
     needs: "BANA_STRIMZI",
     files: production("kafka-operator"),
-    covers: ["components/kafka/strimzi", "components/operators/strimzi.ts", "components/network/strimzi-flows.ts"],
+    covers: [
+      "components/kafka/strimzi",
+      "components/operators/strimzi.ts",
+      "components/network/strimzi-flows.ts",
+      "docs/kafka-on-strimzi.md",
+    ],
   },
 ];

@@ -37,14 +37,6 @@ async function follow(title: string): Promise<string> {
   return output;
 }
 
-/** The other stores only have to keep the streams flowing here. Other suites test them at their full size. */
-async function shrinkOtherStores(): Promise<void> {
-  await configure("redis.replicasPerMaster", "1");
-  await configure("redis.minReplicasToWrite", "0");
-  await configure("typesense.replicas", "1");
-  await configure("debezium.workers", "1");
-}
-
 /** Every worker has a broker and a controller. This one has neither the only Typesense node nor the only Debezium worker. */
 async function expendableNode(): Promise<string> {
   const single = (await workloadPods()).filter(({ metadata }) => /^nx-(typesense|debezium)-/.test(metadata.name));
@@ -55,7 +47,6 @@ async function expendableNode(): Promise<string> {
 
 beforeAll(async () => {
   await chooseStrimzi();
-  await shrinkOtherStores();
   await configure("clients.reports.kafka.read[0]", events);
   await configure("clients.reports.kafka.write[0]", "reports.");
   await writers.deploy();

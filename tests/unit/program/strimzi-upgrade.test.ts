@@ -25,12 +25,22 @@ test.each([
   ["1.0.0", "4.1.1", "4.1-IV1", []],
   ["1.0.1", "4.1.1", "4.1-IV1", []],
   ["1.2.0", "4.2.0", "4.1-IV1", []],
-  ["1.2.0", "4.2.0", "4.2-IV1", [/^warning.*cannot be decreased.*metadataVersion 4\.2-IV1/]],
+  ["1.2.0", "4.2.0", "4.2-IV1", [/^error.*cannot be decreased.*metadataVersion 4\.2-IV1/]],
 ])("the stack file on Strimzi %s with Kafka %s and metadata %s: %p", async (operator, running, metadata, expected) => {
   const live = { ...kafka(running), status: { kafkaMetadataVersion: metadata } };
   const found = await findings({ settings, has: [...definitions, strimzi(operator), live], plans: [kafka(version)] });
   const relevant = found.filter((text) => !text.startsWith("warning") || /kafka\.strimzi(\.version)?:/.test(text));
   expect(relevant).toEqual(matching(...expected));
+});
+
+test("a pin that is too low, but already deployed, does not block other updates", async () => {
+  const live = {
+    ...kafka(version),
+    spec: { kafka: { version, metadataVersion } },
+    status: { kafkaMetadataVersion: "4.2-IV1" },
+  };
+  const found = await findings({ settings, has: [...definitions, strimzi("1.2.0"), live], plans: [kafka(version)] });
+  expect(found.filter((text) => text.includes("cannot be decreased"))).toEqual(matching(/^warning/));
 });
 
 test("a rejected metadata version is reported although Kafka is ready, and other warnings are not", () => {

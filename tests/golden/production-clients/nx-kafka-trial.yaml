@@ -80,7 +80,7 @@ Job nx-broker/nx-kafka-trial (not in production):
           - command:
               - sh
               - /scripts/trial.sh
-            image: apache/kafka:4.1.1
+            image: apache/kafka:4.2.0
             name: trial
             resources:
               limits:

@@ -1,7 +1,7 @@
 ConfigMap nx-search/nx-debezium:
   data.connect-distributed.properties:
     production-clients: |
-      # A worker of Kafka Connect. It reads secrets from files when it needs them; no configuration contains them.
+      # Configures a Kafka Connect worker. The worker reads secrets from files when it needs them, so no configuration contains a secret.
       config.providers=env,secret
       config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
       config.providers.env.param.allowlist.pattern=POD_IP|DEBEZIUM_VERSION
@@ -10,8 +10,7 @@ ConfigMap nx-search/nx-debezium:
 
       bootstrap.servers=nx-kafka.nx-broker.svc.cluster.local:9092
       group.id=nx-debezium
-      # Another worker takes over the task of a lost one as soon as the group notices. By default it would wait five minutes for
-      # the lost one's return.
+      # When a worker is lost, another worker takes over its task immediately. By default, the group would wait five minutes for it to return.
       scheduled.rebalance.max.delay.ms=0
 
       # These topics are the connector's only state: its configuration, its offsets and its status.
@@ -23,13 +22,13 @@ ConfigMap nx-search/nx-debezium:
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      # With the heartbeat's interval, this is the resolution of capture/freshness.sql.
+      # This interval and the heartbeat's interval determine how precisely capture/freshness.sql measures the delay of events.
       offset.flush.interval.ms=5000
-      # Each worker reads these topics all the time. A read waits this long for new records; by default an idle worker asks the brokers
-      # twice a second for each topic.
+      # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
+      # requests a second for each topic.
       fetch.max.wait.ms=5000
 
-      # The worker's own clients, then each kind of client of the connectors: none inherits these settings from another.
+      # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_PLAINTEXT
       sasl.mechanism=SCRAM-SHA-512
       sasl.jaas.config=${secret:/credentials/kafka:sasl.jaas.config}
@@ -43,8 +42,8 @@ ConfigMap nx-search/nx-debezium:
       consumer.sasl.mechanism=SCRAM-SHA-512
       consumer.sasl.jaas.config=${secret:/credentials/kafka:sasl.jaas.config}
 
-      # A broker on a lost node refuses no connection. By default each of the worker's many clients would wait 10 s for it, and then up to
-      # 30 s, before it tries another one.
+      # A connection to a broker on a lost node hangs instead of being refused. By default, each of the worker's many clients would wait 10 s, and
+      # later up to 30 s, before trying another broker.
       socket.connection.setup.timeout.ms=2000
       socket.connection.setup.timeout.max.ms=10000
       admin.socket.connection.setup.timeout.ms=2000
@@ -52,20 +51,20 @@ ConfigMap nx-search/nx-debezium:
       producer.socket.connection.setup.timeout.ms=2000
       producer.socket.connection.setup.timeout.max.ms=10000
 
-      # No change is lost or reordered while brokers restart.
+      # These settings prevent lost or reordered changes while brokers restart.
       producer.acks=all
       producer.enable.idempotence=true
-      # Connect's own limits are infinite: the task would wait for ever for a topic that was deleted, because it creates each
-      # topic once. It fails instead, and creates the topic when it is restarted; uncommitted changes are sent again.
+      # Kafka Connect's default timeouts are infinite, and a task creates each topic only once, so it would wait forever for a deleted topic. With
+      # these timeouts, the task fails instead. After its restart, it creates the topic and resends the uncommitted changes.
       producer.max.block.ms=60000
       producer.delivery.timeout.ms=60000
       producer.compression.type=gzip
-      # In a backfill, requests cost the brokers more than events do: by default, each has only a few dozen events.
+      # During a backfill, the brokers' load depends mostly on the number of requests. By default, a request has only a few dozen events.
       producer.batch.size=131072
       producer.linger.ms=100
-      # Makes events 8% larger than the default level. It also bounds what a batch of repetitive text expands to in a consumer.
+      # This level makes events 8% larger than the default does. It also limits how far a batch of repetitive text expands in a consumer.
       producer.compression.gzip.level=1
-      # The largest event, before compression. The brokers' message.max.bytes is at least 1 MiB more.
+      # This is the maximum size of an event before compression. The brokers' message.max.bytes is at least 1 MiB higher.
       producer.max.request.size=33554432
       producer.buffer.memory=34603008
 
@@ -79,10 +78,10 @@ ConfigMap nx-search/nx-debezium:
       plugin.path=/kafka/connect
       # Plugins are found by their manifests. By default every start would scan all classes of the image's dozen connectors.
       plugin.discovery=service_load
-      # Shorter than the pod's grace period, so that the task can commit its offsets.
+      # This is shorter than the pod's grace period, so that the task can commit its offsets.
       task.shutdown.graceful.timeout.ms=20000
     other: |
-      # A worker of Kafka Connect. It reads secrets from files when it needs them; no configuration contains them.
+      # Configures a Kafka Connect worker. The worker reads secrets from files when it needs them, so no configuration contains a secret.
       config.providers=env,secret
       config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
       config.providers.env.param.allowlist.pattern=POD_IP|DEBEZIUM_VERSION
@@ -91,8 +90,7 @@ ConfigMap nx-search/nx-debezium:
 
       bootstrap.servers=nx-kafka.nx-broker.svc.cluster.local:9094
       group.id=nx-debezium
-      # Another worker takes over the task of a lost one as soon as the group notices. By default it would wait five minutes for
-      # the lost one's return.
+      # When a worker is lost, another worker takes over its task immediately. By default, the group would wait five minutes for it to return.
       scheduled.rebalance.max.delay.ms=0
 
       # These topics are the connector's only state: its configuration, its offsets and its status.
@@ -104,13 +102,13 @@ ConfigMap nx-search/nx-debezium:
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      # With the heartbeat's interval, this is the resolution of capture/freshness.sql.
+      # This interval and the heartbeat's interval determine how precisely capture/freshness.sql measures the delay of events.
       offset.flush.interval.ms=5000
-      # Each worker reads these topics all the time. A read waits this long for new records; by default an idle worker asks the brokers
-      # twice a second for each topic.
+      # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
+      # requests a second for each topic.
       fetch.max.wait.ms=5000
 
-      # The worker's own clients, then each kind of client of the connectors: none inherits these settings from another.
+      # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_SSL
       sasl.mechanism=SCRAM-SHA-512
       sasl.jaas.config=${secret:/credentials/kafka:sasl.jaas.config}
@@ -124,8 +122,8 @@ ConfigMap nx-search/nx-debezium:
       consumer.sasl.mechanism=SCRAM-SHA-512
       consumer.sasl.jaas.config=${secret:/credentials/kafka:sasl.jaas.config}
 
-      # A broker on a lost node refuses no connection. By default each of the worker's many clients would wait 10 s for it, and then up to
-      # 30 s, before it tries another one.
+      # A connection to a broker on a lost node hangs instead of being refused. By default, each of the worker's many clients would wait 10 s, and
+      # later up to 30 s, before trying another broker.
       socket.connection.setup.timeout.ms=2000
       socket.connection.setup.timeout.max.ms=10000
       admin.socket.connection.setup.timeout.ms=2000
@@ -133,20 +131,20 @@ ConfigMap nx-search/nx-debezium:
       producer.socket.connection.setup.timeout.ms=2000
       producer.socket.connection.setup.timeout.max.ms=10000
 
-      # No change is lost or reordered while brokers restart.
+      # These settings prevent lost or reordered changes while brokers restart.
       producer.acks=all
       producer.enable.idempotence=true
-      # Connect's own limits are infinite: the task would wait for ever for a topic that was deleted, because it creates each
-      # topic once. It fails instead, and creates the topic when it is restarted; uncommitted changes are sent again.
+      # Kafka Connect's default timeouts are infinite, and a task creates each topic only once, so it would wait forever for a deleted topic. With
+      # these timeouts, the task fails instead. After its restart, it creates the topic and resends the uncommitted changes.
       producer.max.block.ms=60000
       producer.delivery.timeout.ms=60000
       producer.compression.type=gzip
-      # In a backfill, requests cost the brokers more than events do: by default, each has only a few dozen events.
+      # During a backfill, the brokers' load depends mostly on the number of requests. By default, a request has only a few dozen events.
       producer.batch.size=131072
       producer.linger.ms=100
-      # Makes events 8% larger than the default level. It also bounds what a batch of repetitive text expands to in a consumer.
+      # This level makes events 8% larger than the default does. It also limits how far a batch of repetitive text expands in a consumer.
       producer.compression.gzip.level=1
-      # The largest event, before compression. The brokers' message.max.bytes is at least 1 MiB more.
+      # This is the maximum size of an event before compression. The brokers' message.max.bytes is at least 1 MiB higher.
       producer.max.request.size=33554432
       producer.buffer.memory=34603008
 
@@ -160,7 +158,7 @@ ConfigMap nx-search/nx-debezium:
       plugin.path=/kafka/connect
       # Plugins are found by their manifests. By default every start would scan all classes of the image's dozen connectors.
       plugin.discovery=service_load
-      # Shorter than the pod's grace period, so that the task can commit its offsets.
+      # This is shorter than the pod's grace period, so that the task can commit its offsets.
       task.shutdown.graceful.timeout.ms=20000
       ssl.truststore.location=/tls/ca.crt
       ssl.truststore.type=PEM

@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    production-offered: f5f4a29c7982260aeff1e488aa97182f49e0a4e034d0b0296e3d56f98e1b68eb
-    other: ad497c051c2c45c6ff269c6c83be8fed5979ce29a652f9327fb6be63f40eb602
+    production-offered: b06ca731f57afe902ed60168b4ac6e146f4910f39b2502788f4ffc4f3bc79cd8
+    other: 439a8f12ee7f5ea31bc97c57b43faa4e49d5c3273a76d56b9f2b001d6ba7595c
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

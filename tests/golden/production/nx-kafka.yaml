@@ -194,7 +194,7 @@ Kafka nx-broker/nx (not in staging):
               checksum/pools: c1b6c606e82235256976e269f26bdd45c0a8a117174e3be540891cc8154957a3
         podDisruptionBudget:
           maxUnavailable: 1
-      version: 4.1.1
+      version: 4.2.0
     kafkaExporter:
       resources:
         limits:

@@ -179,7 +179,7 @@ ConfigMap nx-persistent/nx-postgresql-init (not in staging):
   apiVersion: v1
   data:
     blockers.sql: components/store/blockers.sql fc7dcf6dff12
-    init.sql: components/postgresql/cloudnative-pg/init.sql 23e283066af8
+    init.sql: components/postgresql/cloudnative-pg/init.sql 83b17ac41f80
     locks.sql: components/store/locks.sql f2e0733c5413
     ownership.sql: components/postgresql/ownership.sql abbcda0ba00d
     sql-job.sh: components/store/sql-job.sh ccbfe052550c
@@ -202,7 +202,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     staging: components/postgresql/statefulset/bootstrap.sql c698566b6808
   data.check.sh:
     staging: components/postgresql/statefulset/check.sh 509677d0c31b
-    other: components/postgresql/cloudnative-pg/check.sh a82a0a4f53bc
+    other: components/postgresql/cloudnative-pg/check.sh 658595036c44
   data.common.sh:
     staging: components/postgresql/statefulset/common.sh c715b7c83537
     other: components/postgresql/cloudnative-pg/common.sh faf72a43b6e4
@@ -669,7 +669,7 @@ Job nx-persistent/nx-postgresql-init (not in staging):
       metadata:
         annotations:
           checksum/app: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
-          checksum/files: 9feab3b5d8365ec334ae01bbf1871b58108c89c85bc36d1bf3060bf99b0d68d4
+          checksum/files: c139c06fbcb854fc004bc75d43277fa8257f7335d278113ca198f57e829b5bdb
           checksum/primary-server: nx-postgresql
           checksum/superuser: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
         labels:

@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    staging-offered: edca0baab4060b6893cd33974dc2c02838f07dd3ae09ef8d609a2c01c67e8112
-    other: bbd0a8adcb3f032eaec561b94f6909347f557e3781036560000be56c2bb80663
+    staging-offered: 21ca518419943431588100ea83d5343e1b746d21af2eb50211f4565ede8b41ff
+    other: 88644c34d9bf344ca389e2a2e7cd92dfdbd329ff9c1e69a6021be23578132396
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

@@ -3,38 +3,38 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
   data:
     blockers.sql: components/store/blockers.sql fc7dcf6dff12
     catalog.sql: components/debezium/capture/catalog.sql 660d0d42c848
-    cdc.sql: components/debezium/capture/cdc.sql 6428acfc61cd
+    cdc.sql: components/debezium/capture/cdc.sql 9ab860e3e408
     connector-caches.sql: components/debezium/capture/connector-caches.sql 562269ebf3cf
     declaration.sql: components/debezium/capture/declaration.sql 0c732253d99c
     dispatcher.sql: components/debezium/capture/dispatcher.sql cbeeecf0c6d1
     existing-tables.sql: components/debezium/capture/existing-tables.sql e26f0a2c9aaf
-    follow.sql: components/debezium/capture/follow.sql c9cd320defa7
-    freshness.sql: components/debezium/capture/freshness.sql ff7edd7854bb
-    gaps.sql: components/debezium/capture/gaps.sql 03fa640ac18a
+    follow.sql: components/debezium/capture/follow.sql a1c1c4238fb5
+    freshness.sql: components/debezium/capture/freshness.sql cac243cbb43e
+    gaps.sql: components/debezium/capture/gaps.sql 733aef91c85e
     heartbeat.sql: components/debezium/capture/heartbeat.sql 9d123049c67b
-    known-tables.sql: components/debezium/capture/known-tables.sql 9c425431f4a1
+    known-tables.sql: components/debezium/capture/known-tables.sql da6fe5f6b067
     limits.sql: components/debezium/capture/limits.sql 641957c63395
     locks.sql: components/store/locks.sql f2e0733c5413
     lost-worker.sql: components/debezium/capture/lost-worker.sql a93aaa40576f
     messages.sql: components/debezium/capture/messages.sql 4116e672edda
-    notices.sql: components/debezium/capture/notices.sql 35cfd9a75a59
-    obstacles.sql: components/debezium/capture/obstacles.sql d35c6c7a5a50
-    problems.sql: components/debezium/capture/problems.sql 64a2d0aaaf06
+    notices.sql: components/debezium/capture/notices.sql 05bb2a426280
+    obstacles.sql: components/debezium/capture/obstacles.sql 0cf69154145d
+    problems.sql: components/debezium/capture/problems.sql ff738b998ac0
     publication.sql: components/debezium/capture/publication.sql 6356f40621f9
     read-rights.sql: components/debezium/capture/read-rights.sql b838d211c007
     replica-identity.sql: components/debezium/capture/replica-identity.sql 8584bbde62af
-    requests.sql: components/debezium/capture/requests.sql ee47c6885079
+    requests.sql: components/debezium/capture/requests.sql 38a7e8b38a17
     returned-schemas.sql: components/debezium/capture/returned-schemas.sql ec1b2c2af32e
-    shape.sql: components/debezium/capture/shape.sql eae3dbdf1bad
+    shape.sql: components/debezium/capture/shape.sql eb639a6bf04a
     signals.sql: components/debezium/capture/signals.sql e04ba9b6fc0d
     sql-job.sh: components/store/sql-job.sh ccbfe052550c
     stale-slot.sql: components/debezium/capture/stale-slot.sql 188d0c8e31c5
     statement-text.sql: components/debezium/capture/statement-text.sql d9a35f6f5665
-    topic-names.sql: components/debezium/capture/topic-names.sql 56067afe749b
+    topic-names.sql: components/debezium/capture/topic-names.sql 7643a868702a
     types.sql: components/debezium/capture/types.sql 5f8dfe966481
     unlogged.sql: components/store/unlogged.sql 1588ac12f497
     upgrade-state.sql: components/debezium/capture/upgrade-state.sql aa52f462f758
-    upgrade-tables.sql: components/debezium/capture/upgrade-tables.sql 3e839d5c1d0a
+    upgrade-tables.sql: components/debezium/capture/upgrade-tables.sql 055880069fb9
   kind: ConfigMap
   metadata:
     labels:
@@ -47,7 +47,7 @@ ConfigMap nx-search/nx-debezium:
   data:
     check.sh: components/debezium/check.sh 1b2379949b08
     connect-distributed.properties: |
-      # A worker of Kafka Connect. It reads secrets from files when it needs them; no configuration contains them.
+      # Configures a Kafka Connect worker. The worker reads secrets from files when it needs them, so no configuration contains a secret.
       config.providers=env,secret
       config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
       config.providers.env.param.allowlist.pattern=POD_IP|DEBEZIUM_VERSION
@@ -56,8 +56,7 @@ ConfigMap nx-search/nx-debezium:
 
       bootstrap.servers=nx-kafka-0.nx-kafka-headless.nx-broker.svc.cluster.local:9092,nx-kafka-1.nx-kafka-headless.nx-broker.svc.cluster.local:9092,nx-kafka-2.nx-kafka-headless.nx-broker.svc.cluster.local:9092
       group.id=nx-debezium
-      # Another worker takes over the task of a lost one as soon as the group notices. By default it would wait five minutes for
-      # the lost one's return.
+      # When a worker is lost, another worker takes over its task immediately. By default, the group would wait five minutes for it to return.
       scheduled.rebalance.max.delay.ms=0
 
       # These topics are the connector's only state: its configuration, its offsets and its status.
@@ -69,13 +68,13 @@ ConfigMap nx-search/nx-debezium:
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      # With the heartbeat's interval, this is the resolution of capture/freshness.sql.
+      # This interval and the heartbeat's interval determine how precisely capture/freshness.sql measures the delay of events.
       offset.flush.interval.ms=5000
-      # Each worker reads these topics all the time. A read waits this long for new records; by default an idle worker asks the brokers
-      # twice a second for each topic.
+      # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
+      # requests a second for each topic.
       fetch.max.wait.ms=5000
 
-      # The worker's own clients, then each kind of client of the connectors: none inherits these settings from another.
+      # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_PLAINTEXT
       sasl.mechanism=SCRAM-SHA-512
       sasl.jaas.config=${secret:/credentials/kafka:sasl.jaas.config}
@@ -89,8 +88,8 @@ ConfigMap nx-search/nx-debezium:
       consumer.sasl.mechanism=SCRAM-SHA-512
       consumer.sasl.jaas.config=${secret:/credentials/kafka:sasl.jaas.config}
 
-      # A broker on a lost node refuses no connection. By default each of the worker's many clients would wait 10 s for it, and then up to
-      # 30 s, before it tries another one.
+      # A connection to a broker on a lost node hangs instead of being refused. By default, each of the worker's many clients would wait 10 s, and
+      # later up to 30 s, before trying another broker.
       socket.connection.setup.timeout.ms=2000
       socket.connection.setup.timeout.max.ms=10000
       admin.socket.connection.setup.timeout.ms=2000
@@ -98,20 +97,20 @@ ConfigMap nx-search/nx-debezium:
       producer.socket.connection.setup.timeout.ms=2000
       producer.socket.connection.setup.timeout.max.ms=10000
 
-      # No change is lost or reordered while brokers restart.
+      # These settings prevent lost or reordered changes while brokers restart.
       producer.acks=all
       producer.enable.idempotence=true
-      # Connect's own limits are infinite: the task would wait for ever for a topic that was deleted, because it creates each
-      # topic once. It fails instead, and creates the topic when it is restarted; uncommitted changes are sent again.
+      # Kafka Connect's default timeouts are infinite, and a task creates each topic only once, so it would wait forever for a deleted topic. With
+      # these timeouts, the task fails instead. After its restart, it creates the topic and resends the uncommitted changes.
       producer.max.block.ms=60000
       producer.delivery.timeout.ms=60000
       producer.compression.type=gzip
-      # In a backfill, requests cost the brokers more than events do: by default, each has only a few dozen events.
+      # During a backfill, the brokers' load depends mostly on the number of requests. By default, a request has only a few dozen events.
       producer.batch.size=131072
       producer.linger.ms=100
-      # Makes events 8% larger than the default level. It also bounds what a batch of repetitive text expands to in a consumer.
+      # This level makes events 8% larger than the default does. It also limits how far a batch of repetitive text expands in a consumer.
       producer.compression.gzip.level=1
-      # The largest event, before compression. The brokers' message.max.bytes is at least 1 MiB more.
+      # This is the maximum size of an event before compression. The brokers' message.max.bytes is at least 1 MiB higher.
       producer.max.request.size=33554432
       producer.buffer.memory=34603008
 
@@ -125,7 +124,7 @@ ConfigMap nx-search/nx-debezium:
       plugin.path=/kafka/connect
       # Plugins are found by their manifests. By default every start would scan all classes of the image's dozen connectors.
       plugin.discovery=service_load
-      # Shorter than the pod's grace period, so that the task can commit its offsets.
+      # This is shorter than the pod's grace period, so that the task can commit its offsets.
       task.shutdown.graceful.timeout.ms=20000
     connector.json: |
       {
@@ -391,7 +390,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 99e8e78221d2995771995a3ce5a56a6c746a7fa584839df1f94d4194181e19ce
+          checksum/files: cadcbe3c056cafeaba6de000f864abaeab89d6827bea0a350c6d3a3e6dda9d99
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

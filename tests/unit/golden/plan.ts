@@ -6,6 +6,7 @@ import type { ClusterApi } from "../../../components/cluster/api.ts";
 import { readStackFile } from "../../../tools/launcher/pulumi/stack-files.ts";
 import { type Plan, record, unchecked } from "../../../tools/launcher/render/record.ts";
 import { asConfiguration, givenSettings, withoutEncrypted } from "../../../tools/launcher/render/settings.ts";
+import { shippedStackFile } from "../../../tools/pages/given-settings.ts";
 import { clusterWith } from "../program/cluster.ts";
 
 export type { Plan, Planned } from "../../../tools/launcher/render/record.ts";
@@ -24,7 +25,8 @@ function completed(key: string, value: unknown): unknown {
 
 /** All configuration of a stack, as Pulumi hands it to the program: structured values as JSON. */
 export function configurationOf(stack: string): Record<string, string> {
-  const sections = Object.entries(withoutEncrypted(givenSettings(readStackFile(stack)), () => undefined));
+  const file = readStackFile(stack, [path.dirname(shippedStackFile(stack))]);
+  const sections = Object.entries(withoutEncrypted(givenSettings(file), () => undefined));
   return asConfiguration(Object.fromEntries(sections.map(([key, value]) => [key, completed(key, value)])));
 }
 
@@ -78,6 +80,8 @@ function withPlainTraces<T>(work: () => Promise<T>): Promise<T> {
 
 const run = (stack: string, additions: Additions, cluster: ClusterApi): Promise<Plan> =>
   record("bana-data-layer", stack, async () => {
+    // The program would look for the stack's context in the user's own kubeconfig.
+    delete process.env["KUBECONFIG"];
     pulumi.runtime.setAllConfig(withManifests(withAdditions(configurationOf(stack), additions)));
     jest.doMock("../../../components/cluster/api.ts", () => ({ openClusterApi: () => unchecked(cluster) }));
     const { program } = await import("../../../components/program.ts");

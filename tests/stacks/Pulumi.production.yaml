@@ -1,0 +1,47 @@
+# Production: PostgreSQL runs on the operator CloudNativePG, with failover and backups in an object store, and Kafka on the
+# operator Strimzi, with declared users and topics and Cruise Control.
+config:
+  bana-data-layer:cluster:
+    context: bana-production
+    storageClass: csi-sc-vnpaycloud
+    clientPorts: authenticated
+  bana-data-layer:images:
+    # The default, 3.0.0, can skip changes around a blocking snapshot: docs/change-data-capture.md.
+    debezium: quay.io/debezium/connect:3.7.1.Final
+    # The default, 1.25.2, has known vulnerabilities. 1.26.1 ignores a client's search_path: docs/pooling.md.
+    cloudNativePgPooler: ghcr.io/cloudnative-pg/pgbouncer:1.26.1
+    # Only tests the values of kafka.config. Keep it at the same version as kafka.strimzi.version.
+    kafka: apache/kafka:4.2.0
+  bana-data-layer:operators:
+    # Set `install` and the manifest's `sha256` to let this program install it: docs/install.md.
+    strimzi: { mode: existing }
+  # Placeholders: set the object store's address, and make the Secret with its keys in nx-persistent, nx-broker and nx-search.
+  bana-data-layer:objectStore:
+    endpoint: https://s3.example.com
+    bucket: bana-production
+    credentials: { secret: nx-object-store-credentials }
+  bana-data-layer:postgresql:
+    implementation: cloudnative-pg
+    # Rehearses a recovery each Sunday, two hours after the base backup.
+    backup: { drill: 0 4 * * 0 }
+  bana-data-layer:pgbouncer:
+    replicas: 2
+    # Leaves two of postgresql.maxConnections to the watchdog.
+    otherDatabasesPoolSize: 4
+  bana-data-layer:redis:
+    replicasPerMaster: 2
+    minReplicasToWrite: 1
+  bana-data-layer:typesense:
+    replicas: 3
+  bana-data-layer:kafka:
+    implementation: strimzi
+    strimzi:
+      # No Strimzi after 1.0 runs the default, 4.1.1.
+      version: 4.2.0
+      # Lets an upgraded layer return to Kafka 4.1. Remove this pin in an update of its own: docs/kafka-on-strimzi.md.
+      metadataVersion: 4.1-IV1
+  bana-data-layer:debezium:
+    workers: 2
+  # The namespace of your Prometheus, run by its operator: docs/monitoring.md.
+  bana-data-layer:monitoring:
+    namespace: monitoring

@@ -1,0 +1,4 @@
+config:
+  bana-data-layer:cluster:
+    context: bana-staging
+    storageClass: csi-sc-vnpaycloud

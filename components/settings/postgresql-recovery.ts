@@ -28,6 +28,8 @@ const isTime = (value: string) => rfc3339.test(value) && !Number.isNaN(Date.pars
 /** Reads `2026/01/15 10:30 UTC` and `20260115T103000Z`, and offsets without a colon. */
 const likelyTime = (value: string): string =>
   bare(value)
+    // Pulumi passes on an unquoted time from a stack file as `2026-01-15 10:30:00 +0000 UTC`.
+    .replace(/( [+-]\d{4}) \S+$/, "$1")
     .replace(/^(\d{4})([-/.]?)(\d\d)\2(\d\d)[Tt\s]+/, "$1-$3-$4T")
     .replace(/T(\d\d):?(\d\d):?(\d\d)?/, (_, hour: string, minute: string, second = "00") => {
       return `T${hour}:${minute}:${String(second)}`;

@@ -10,6 +10,7 @@ import {
   requireRunnable,
   stacks,
 } from "../../../tools/launcher/pulumi/stack-files.ts";
+import { pulumiScalars } from "../../../tools/launcher/render/scalars.ts";
 import { checkout } from "../../../tools/launcher/versions.ts";
 
 let directory: string;
@@ -58,7 +59,7 @@ test("the operators of a stack follow from its settings", () => {
 
 test("a stack's file says what runs differently from production", () => {
   expect(differenceFromProduction(readStackFile("local-production"))).toMatch(/^Kafka runs as a StatefulSet .*\.$/);
-  expect(differenceFromProduction(readStackFile("staging"))).toBeUndefined();
+  expect(differenceFromProduction(readStackFile("local"))).toBeUndefined();
 });
 
 test("the CI workflow leaves out the stacks of the embedded cluster", () => {
@@ -66,4 +67,19 @@ test("the CI workflow leaves out the stacks of the embedded cluster", () => {
     JSON.parse(execFileSync(path.join(checkout, ".github", "stacks.sh"), { cwd, encoding: "utf8" })) as string[];
   expect(list(directory)).toEqual(["production"]);
   expect(list(checkout)).toEqual(stacks().filter((stack) => !isForEmbeddedCluster(readStackFile(stack))));
+});
+
+test("a stack file can be read as Pulumi reads it, and an error names the file", () => {
+  const folder = mkdtempSync(path.join(directory, "saved-"));
+  const read = (text: string) => {
+    writeFileSync(path.join(folder, "Pulumi.saved.yaml"), `\ufeff${text}`, "utf16le");
+    return readStackFile("saved", [folder], pulumiScalars).config;
+  };
+  expect(read(`shared: &shared { a: 010, b: "010" }\nconfig: { <<: *shared, c: 1_000, d: 2020-01-01 }`)).toEqual({
+    a: 8,
+    b: "010",
+    c: 1000,
+    d: "2020-01-01 00:00:00 +0000 UTC",
+  });
+  expect(() => read("config: {}\nconfig: {}")).toThrow("Pulumi.saved.yaml is not valid YAML");
 });

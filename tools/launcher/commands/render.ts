@@ -1,6 +1,8 @@
+import { existsSync, statSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { stacks } from "../pulumi/stack-files.ts";
+import { projectFile, readStackFile, stacks } from "../pulumi/stack-files.ts";
+import { pulumiScalars } from "../render/scalars.ts";
 import { requireOneValue, requireText } from "../terminal/option-values.ts";
 import { print } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
@@ -32,13 +34,17 @@ export async function renderCommand(args: readonly string[]): Promise<number> {
     print(help("render"));
     return 0;
   }
-  if (!stacks().includes(stack))
-    throw new UsageError(`There is no Pulumi.${stack}.yaml. Stacks: ${stacks().join(", ")}`);
+  const { stackConfigDir } = projectFile;
+  const folders = stackConfigDir === undefined ? undefined : [path.resolve(folder, stackConfigDir)];
+  if (!stacks(folders).includes(stack))
+    throw new UsageError(`There is no Pulumi.${stack}.yaml. Stacks: ${stacks(folders).join(", ")}`);
   // npm runs a script in the checkout's root, wherever the user has typed the command.
   const directory = out && path.resolve((!isPackage && process.env["INIT_CWD"]) || ".", out);
-  // Paths in the settings start at the folder of the stack's file.
+  if (directory && existsSync(directory) && !statSync(directory).isDirectory())
+    throw new UsageError(`--out needs a folder, but ${directory} is a file. To get a single file, redirect the output`);
+  // Paths in the settings start at the project's folder.
   process.chdir(folder);
   // The other commands should not wait for the whole program to load.
   const { render } = await import("../render/render.ts");
-  return render(stack, directory);
+  return render(stack, readStackFile(stack, folders, pulumiScalars), directory);
 }

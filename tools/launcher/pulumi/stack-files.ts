@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
-import { parse, stringify } from "yaml";
+import { parse, type ScalarTag, stringify } from "yaml";
 import { applyMergePatch, type Mapping } from "../../../components/settings/merge-patch.ts";
 import { UsageError } from "../terminal/usage-error.ts";
 import { checkout, folder, projectDirectory } from "../versions.ts";
@@ -22,6 +22,7 @@ export interface StackFile {
 
 export const projectFile = parse(readFileSync(path.join(checkout, "Pulumi.yaml"), "utf8")) as StackFile & {
   readonly name: string;
+  readonly stackConfigDir?: string;
 };
 
 export const project = projectFile.name;
@@ -44,10 +45,22 @@ export function stacks(folders = stackFolders): string[] {
   return [...new Set(found)].sort();
 }
 
-export function readStackFile(stack: string, folders = stackFolders): StackFile {
+function readYaml(file: string, scalars: readonly ScalarTag[]): Mapping {
+  const bytes = readFileSync(file);
+  // Windows PowerShell saves UTF-16, which Pulumi accepts.
+  const text = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : "utf-8").decode(bytes);
+  try {
+    return (parse(text, { merge: true, customTags: (tags) => [...scalars, ...tags] }) ?? {}) as Mapping;
+  } catch (error) {
+    throw new Error(`${file} is not valid YAML: ${(error as Error).message}`, { cause: error });
+  }
+}
+
+/** @param scalars rules for unquoted values, which take precedence over those of YAML 1.2 */
+export function readStackFile(stack: string, folders = stackFolders, scalars: readonly ScalarTag[] = []): StackFile {
   const files = folders.map((each) => path.join(each, `Pulumi.${stack}.yaml`)).filter((file) => existsSync(file));
   if (files.length === 0) throw new Error(`There is no Pulumi.${stack}.yaml in ${folders.join(" or ")}`);
-  return files.map((file) => (parse(readFileSync(file, "utf8")) ?? {}) as Mapping).reduce(applyMergePatch);
+  return files.map((file) => readYaml(file, scalars)).reduce(applyMergePatch);
 }
 
 /** One section of a stack's settings: `bana-data-layer:NAME`. */

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { ClusterApi } from "../../../components/cluster/api.ts";
 import { log } from "../../../components/contract/messages.ts";
+import { namespaces } from "../../../components/contract/names.ts";
 import { DataLayer } from "../../../components/data-layer.ts";
 import * as installed from "../../../components/operators/installed.ts";
 import { type Manifests, parseManifest, readManifest } from "../../../components/operators/manifest.ts";
@@ -44,6 +45,7 @@ function withAssumptions(settings: Settings, note: Note): Settings {
   if (installed.usesStrimzi(settings))
     note("Strimzi chooses the images of Kafka's pods, so the list of images may lack them.");
   if (cluster.takeOver !== undefined) note("cluster.takeOver is ignored, because an empty cluster has no layer.");
+  if (cluster.givenNamespaces) note("The six namespaces are assumed to exist, with restricted Pod Security.");
   const asksCluster = monitoringInUse(monitoring) !== undefined && monitoring.discovery === undefined;
   if (asksCluster)
     note("monitoring.discovery is not set. The output assumes that the cluster has the Prometheus operator.");
@@ -65,6 +67,7 @@ export async function firstDeployment(given: Settings, note: Note): Promise<Data
       send: () => Promise.resolve({ status: 404, body: "" }),
       route: () => Promise.reject(new Error("Rendering has no cluster in which a command could run")),
     }),
+    settings.cluster.givenNamespaces ? namespaces : [],
   );
   const found = { cluster: undefined, owner: undefined, hasLayer: false, read: () => Promise.resolve(undefined) };
   const placement = await choosePlacement(cluster, settings);

@@ -1,7 +1,7 @@
 /** The rendered objects as YAML, in one text or in one file for each component. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { stringify } from "yaml";
+import { Scalar, stringify } from "yaml";
 import { UsageError } from "../terminal/usage-error.ts";
 import type { Rendered } from "./objects.ts";
 
@@ -12,9 +12,15 @@ const header = `# This output of bana-data-layer is for review only. Do not appl
 /** Kubernetes reads YAML 1.1, in which `on` and `off` are booleans unless they are quoted. */
 const format = { lineWidth: 0, compat: "yaml-1.1" } as const;
 
+/** PyYAML cannot read an unquoted `=`. */
+const quoteEquals = (_key: unknown, value: unknown) =>
+  value === "=" ? Object.assign(new Scalar(value), { type: Scalar.QUOTE_DOUBLE }) : value;
+
 export const yamlOf = (objects: readonly Rendered[]): string =>
   header +
-  objects.map(({ component, inputs }) => `---\n# Component: ${component}\n${stringify(inputs, format)}`).join("");
+  objects
+    .map(({ component, inputs }) => `---\n# Component: ${component}\n${stringify(inputs, quoteEquals, format)}`)
+    .join("");
 
 /** Replaces the files of an earlier run, so that a removed component shows in a diff. Other files are never touched. */
 export function writeComponents(objects: readonly Rendered[], directory: string): void {

@@ -34,10 +34,18 @@ interface RegisterResourceRequest {
 /** The value that a recorded `RandomPassword` of this name gets. */
 export const passwordOf = (name: string): string => `generated-${name}`;
 
-/** The checks skip what they may not look up. Only the list of PostgreSQL's clusters is indispensable, and it is empty. */
-export const unchecked = (cluster: ClusterApi): ClusterApi =>
+/**
+ * The checks skip what they may not look up. Only the list of PostgreSQL's clusters is indispensable, and it is empty.
+ * @param prepared namespaces that an administrator is assumed to have created as the manual says
+ */
+export const unchecked = (cluster: ClusterApi, prepared: readonly string[] = []): ClusterApi =>
   Object.assign(cluster, {
-    lookUp: (path: string) => Promise.resolve({ state: path.includes("cnpg.io") ? "absent" : "forbidden" }),
+    lookUp: (path: string) => {
+      const name = prepared.find((each) => path === `/api/v1/namespaces/${each}`);
+      const labels = { "pod-security.kubernetes.io/enforce": "restricted" };
+      if (name !== undefined) return Promise.resolve({ state: "found", object: { metadata: { name, labels } } });
+      return Promise.resolve({ state: path.includes("cnpg.io") ? "absent" : "forbidden" });
+    },
   });
 
 /** "TYPE NAME", which is unique in a stack of ours. */

@@ -2,7 +2,7 @@ import "../../../components/workarounds/startup.ts";
 
 import { setImmediate } from "node:timers/promises";
 import { log } from "@pulumi/pulumi";
-import { project, readStackFile } from "../pulumi/stack-files.ts";
+import { project, type StackFile } from "../pulumi/stack-files.ts";
 import { printData, printError } from "../terminal/print.ts";
 import { firstDeployment } from "./first-deployment.ts";
 import { objectsOf } from "./objects.ts";
@@ -13,11 +13,11 @@ import { type Note, settingsOf } from "./settings.ts";
 import { imagesSection, section, verdictSection, workloadsSection } from "./summary.ts";
 
 /** Prints a stack's objects, or writes them into a directory, and then prints the summary. Returns the exit code. */
-export async function render(stack: string, directory: string | undefined): Promise<number> {
+export async function render(stack: string, file: StackFile, directory: string | undefined): Promise<number> {
   const notes: string[] = [];
   const note = (text: string) => notes.push(`- ${text}`);
   const printNotes = () => notes.length > 0 && printError(`${section("Left out or assumed:", notes)}\n`);
-  const { settings, resources } = await run(stack, note).catch((error: unknown) => {
+  const { settings, resources } = await run(stack, file, note).catch((error: unknown) => {
     // An assumption, such as that for an encrypted setting, may be the cause.
     printNotes();
     throw error;
@@ -32,8 +32,8 @@ export async function render(stack: string, directory: string | undefined): Prom
   return findings.some(({ isMandatory }) => isMandatory) ? 1 : 0;
 }
 
-async function run(stack: string, note: Note) {
-  const settings = settingsOf(readStackFile(stack), note);
+async function run(stack: string, file: StackFile, note: Note) {
+  const settings = settingsOf(file, note);
   // Without an engine, the SDK would print some of the program's messages into the YAML.
   const printAs = (level: string) => (text: string) => Promise.resolve(printError(`${level}: ${text}\n`));
   Object.assign(log, { info: printAs("info"), warn: printAs("warning") });

@@ -10,7 +10,7 @@ export type Note = (text: string) => void;
 const placeholder = "placeholder";
 
 /** An encrypted setting gets the first of these values that it accepts, and otherwise its default. */
-const substitutes = [placeholder, "https://placeholder.invalid"];
+const substitutes = [placeholder, "https://placeholder.invalid", "192.0.2.0/24"];
 
 /** Paths of settings that are secret even in clear text: the object store's keys, and servers' parameters by their names. */
 const secretPaths = [

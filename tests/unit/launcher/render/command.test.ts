@@ -87,6 +87,12 @@ test("the summary has workloads and images, and names the manifests that were no
   expect(result.stderr).toMatch(/objects of CloudNativePG .* are missing/);
 });
 
+test("a stack for prepared namespaces is accepted, and has no Namespace", () => {
+  const result = render("staging", { cluster: { givenNamespaces: true } });
+  expect(result).toMatchObject(accepted);
+  expect(result.stdout).not.toContain("kind: Namespace");
+});
+
 test("--out writes a file for each component, in which a password's rotation shows", () => {
   const result = render("local", { redis: { passwordVersion: 2 } }, "--out", copy.path("out"));
   expect(result).toMatchObject({ ...accepted, stdout: "" });
@@ -106,9 +112,12 @@ test.each([
   });
 });
 
-test.each([["--stack=stagin"], ["--out="], ["--context=mine"]])("%s is a usage error", (option) => {
-  expect(copy.run("render", [option])).toMatchObject({ status: 2, stdout: "" });
-});
+test.each([["--stack=stagin"], ["--out="], [`--out=${copy.path("Pulumi.yaml")}`], ["--context=mine"]])(
+  "%s is a usage error",
+  (option) => {
+    expect(copy.run("render", [option])).toMatchObject({ status: 2, stdout: "" });
+  },
+);
 
 test("violations of single objects and of the whole stack are named, and fail", () => {
   // The settings refuse what the pack would, so this changes the program and the pack's configuration.

@@ -7,12 +7,18 @@ import { writeComponents, yamlOf } from "../../../../tools/launcher/render/outpu
 const folder = mkdtempSync(join(tmpdir(), "bana-render-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const inputs = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" }, data: { mode: "off", time: "1:30" } };
+const inputs = {
+  apiVersion: "v1",
+  kind: "ConfigMap",
+  metadata: { name: "a" },
+  data: { mode: "off", time: "1:30", sign: "=" },
+};
 const objectsIn = (...components: string[]) =>
   components.map((component) => ({ type: "", name: "a", component, inputs }));
 
 test("text stays text for Kubernetes, which reads YAML 1.1", () => {
   expect(parse(yamlOf(objectsIn("redis")), { version: "1.1" })).toEqual(inputs);
+  expect(yamlOf(objectsIn("redis"))).toContain('sign: "="');
 });
 
 test("a later run removes the file of a component that is gone, and touches no file of the user", () => {

@@ -38,3 +38,19 @@ test("a placeholder does not hide that a secret is invalid", () => {
   const credentials = { accessKeyId: "id", secretAccessKey: "" };
   expect(() => read({ objectStore: { bucket: "backups", credentials } })).toThrow("is empty");
 });
+
+test("an encrypted address range gets a placeholder too, because its list may not be empty", () => {
+  const objectStore = {
+    bucket: "backups",
+    credentials: { secret: "keys" },
+    access: { cidrs: [{ secure: "v1:abc:def" }] },
+  };
+  expect(read({ objectStore }).notes).toEqual([expect.stringContaining('counts as "192.0.2.0/24"')]);
+});
+
+test("a recovery's time that Pulumi has reformatted is refused with the value to set", () => {
+  const recovery = { "nx-postgresql-b": { from: "nx-postgresql", targetTime: "2026-01-15 10:30:00 +0700 +0700" } };
+  expect(() => read({ postgresql: { implementation: "cloudnative-pg", recovery } })).toThrow(
+    "2026-01-15T10:30:00+07:00",
+  );
+});

@@ -1,0 +1,28 @@
+/** Pulumi reads some unquoted values of a stack file by the rules of YAML 1.1, so the program gets other values than YAML 1.2 gives. */
+import type { ScalarTag } from "yaml";
+
+const integer: ScalarTag = {
+  tag: "tag:yaml.org,2002:int",
+  default: true,
+  test: /^\d[\d_]*$/,
+  resolve: (text) => {
+    const digits = text.replaceAll("_", "");
+    return parseInt(digits, /^0[0-7]+$/.test(digits) ? 8 : 10);
+  },
+};
+
+const time = /^(\d{4}-\d\d-\d\d)(?:[Tt](\d\d:\d\d:[\d.]+)(?:Z|([+-]\d\d:\d\d)))?$/;
+
+/** Pulumi turns a time back into text, in Go's default format. */
+const timestamp: ScalarTag = {
+  tag: "tag:yaml.org,2002:timestamp",
+  default: true,
+  test: time,
+  resolve: (text) => {
+    const [, day, clock = "00:00:00", zone] = time.exec(text) ?? [];
+    const offset = zone?.replace(":", "");
+    return [day, clock, offset ?? "+0000", offset ?? "UTC"].join(" ");
+  },
+};
+
+export const pulumiScalars = [integer, timestamp];

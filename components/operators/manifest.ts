@@ -86,8 +86,11 @@ export async function readManifest(name: string, releases: Releases, given: Mani
   }
   const actual = createHash("sha256").update(bytes).digest("hex");
   const expected = given.sha256 ?? releases.sha256[given.version] ?? "";
-  // A file that was saved for an earlier default version stays usable.
-  const isKnown = given.sha256 === undefined && Object.values(releases.sha256).includes(actual);
+  // A file that was saved for an earlier default version stays usable. Another release line has other CRDs and roles.
+  const line = given.version.replace(/\d+$/, "");
+  const isKnown =
+    given.sha256 === undefined &&
+    Object.entries(releases.sha256).some(([version, sha256]) => version.startsWith(line) && sha256 === actual);
   if (actual !== expected && !isKnown) {
     throw new ManifestError(
       `${title} is not the expected one: its SHA-256 is ${actual}, expected ${expected}. Nothing was changed. ` +

@@ -76,7 +76,7 @@ export const kafkaStrimzi = z
     context.addIssue({
       code: "custom",
       path: ["metadataVersion"],
-      message: `is newer than Kafka ${version} supports`,
+      message: `is newer than Kafka ${version} supports. If Kafka already has this metadata version, raise kafka.strimzi.version instead of lowering this setting`,
       params: { suggestion: own },
     });
   });

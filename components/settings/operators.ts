@@ -83,7 +83,7 @@ const operator = (releases: Releases, version: string, caveat = "") =>
     mode: z
       .enum(["install", "existing"])
       .describe(
-        "`install` deploys CloudNativePG to the namespace `cnpg-system`. `existing` uses your installation, after checking its CRDs and version",
+        `\`install\` deploys ${releases.title} to the namespace \`cnpg-system\`. \`existing\` uses your installation, after checking its CRDs and version`,
       )
       .default("install"),
     version: z
@@ -251,7 +251,7 @@ export function imagesFitOperators({ operators, images }: Settings, context: z.c
     context.addIssue({
       code: "custom",
       path: ["images", key],
-      message: `is not the version that operators.${key === "cloudNativePg" ? key : "barmanCloud"} installs (${version})`,
+      message: `is not the version that operators.${key === "cloudNativePg" ? key : "barmanCloud"} installs (${version}). To upgrade, also set that operator's \`version\``,
       params: { suggestion: `${repository}:${releases.tag(version)}` },
     });
   };

@@ -161,12 +161,14 @@ describe("a manifest", () => {
     );
   });
 
-  test("of another known release is accepted, unless a SHA-256 is set", async () => {
+  test("of another known release is accepted, unless a SHA-256 is set or the release line differs", async () => {
     const releases = { ...cloudNativePgReleases, sha256: { "1.30.0": hash(text), "1.30.2": "0".repeat(64) } };
     const given = { version: "1.30.2", manifest: path.join(folder, "manifest.yaml") };
     expect(await readManifest("cloudNativePg", releases, given)).toBe(text);
     const other = readManifest("cloudNativePg", releases, { ...given, sha256: "1".repeat(64) });
     await expect(other).rejects.toThrow(/is not the expected one/);
+    const newer = readManifest("cloudNativePg", releases, { ...given, version: "1.31.0" });
+    await expect(newer).rejects.toThrow(/is not the expected one/);
   });
 
   test("may have empty documents", () => {

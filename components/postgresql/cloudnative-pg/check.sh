@@ -23,7 +23,7 @@ if [ "$streaming" -lt $((servers - 1)) ]; then
   [ "$synchronous" -eq 0 ] || [ $((streaming + synchronous)) -ge "$servers" ] ||
     failover=" Until more do, none takes over from a lost primary."
   problem "$streaming of $((servers - 1)) replicas stream from the primary.$failover A server comes back when its node does;" \
-    "if the node is lost for good, see docs/production.md, \"Replace a server\". Find it: $pods"
+    "if the node is lost for good, or the operator has fenced the server, see docs/production.md, \"Replace a server\". Find it: $pods"
 fi
 
 # The operator names the slot of a replica after its pod. Debezium gets only what all of these slots have passed. The watchdog

@@ -202,6 +202,12 @@ describe("while a replica is away", () => {
     expect(events()).toContain("'after a failover'");
   });
 
+  test("events flow if the operator drops its slot but still lists it, as for a diverged replica", async () => {
+    await eventually(() => !primary.sql(`select pg_drop_replication_slot('${third.slot}')`).includes("ERROR"));
+    write("after fencing");
+    expect(events()).toContain("'after fencing'");
+  });
+
   test("beyond max_slot_wal_keep_size Debezium keeps its slot, and vacuum is not held back", () => {
     primary.configure({ max_slot_wal_keep_size: "6MB" });
     primary.sql("select pg_reload_conf()");

@@ -11,10 +11,10 @@ const probes = 28080;
 
 let postgresql: object;
 
-const clusterIn = ({ phase, primary, target, annotations = {} }: State) => ({
+const clusterIn = ({ phase, primary, target, annotations = {}, divergedInstances }: State) => ({
   metadata: { name: "nx-postgresql", annotations: { "cnpg.io/hibernation": "off", ...annotations } },
   spec: { postgresql, switchoverDelay: 60 },
-  status: { phase, currentPrimary: primary, targetPrimary: target },
+  status: { phase, currentPrimary: primary, targetPrimary: target, divergedInstances },
 });
 
 function podIn({ primary, pod }: State): Answer {
@@ -80,6 +80,13 @@ describe("a primary that hangs", () => {
 
   test("is deleted also if only its postmaster hangs: replicas stay connected, and the operator elects none", async () => {
     states = [{ ...hanging, target: "pending" }];
+    await start(0);
+    await eventually(() => watchdog.deletions.length > 0, { interval: 0.05 });
+  });
+
+  test("is deleted also if the operator has fenced a diverged replica", async () => {
+    const annotations = { "cnpg.io/fencedInstances": '["nx-postgresql-5"]' };
+    states = [{ ...hanging, annotations, divergedInstances: { "nx-postgresql-5": { parked: true } } }];
     await start(0);
     await eventually(() => watchdog.deletions.length > 0, { interval: 0.05 });
   });

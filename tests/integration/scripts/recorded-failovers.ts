@@ -8,6 +8,7 @@ export interface State {
   readonly target: string;
   /** @default there is none */
   readonly pod?: PodState;
+  readonly divergedInstances?: object;
   readonly annotations?: Readonly<Record<string, string>>;
 }
 

@@ -31,6 +31,9 @@ begin
   if durable is null then
     return;
   end if;
+  -- CloudNativePG 1.31 drops the slot of a replica that it has fenced as diverged, but still lists it. PostgreSQL would wait for ever.
+  perform pg_create_physical_replication_slot(missing, true)
+     from unnest(listed) missing where missing ^@ '_cnpg_' and missing not in (select slot_name from pg_replication_slots);
   for slot in select * from pg_replication_slots where slot_name = any (listed) and not active loop
     kept := '_kept_' || substr(slot.slot_name, 7);
     if slot.restart_lsn is not null and not exists (select from pg_replication_slots where slot_name = kept) then

@@ -6,6 +6,7 @@ It never promotes a server. Both of its pods are active: a precondition guards e
 import http.client
 import http.server
 import io
+import json
 import os
 import signal
 import sys
@@ -23,11 +24,14 @@ INTERVAL = float(os.environ["INTERVAL"])
 def should_run(cluster: api.Object) -> bool:
     """False if the Cluster is being deleted, or if somebody has stopped its servers or its reconciliation."""
     annotations = cluster["metadata"].get("annotations", {})
+    fenced = set(json.loads(annotations.get("cnpg.io/fencedInstances") or "[]"))
+    # From 1.31 on, the operator itself fences diverged replicas. The other servers should go on.
+    diverged = set(cluster.get("status", {}).get("divergedInstances", {}))
     return (
         "deletionTimestamp" not in cluster["metadata"]
         and annotations.get("cnpg.io/hibernation") != "on"
         and annotations.get("cnpg.io/reconciliationLoop") != "disabled"
-        and annotations.get("cnpg.io/fencedInstances", "[]") in ("", "[]")
+        and fenced <= diverged
     )
 
 

@@ -202,7 +202,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     staging: components/postgresql/statefulset/bootstrap.sql c698566b6808
   data.check.sh:
     staging: components/postgresql/statefulset/check.sh 509677d0c31b
-    other: components/postgresql/cloudnative-pg/check.sh 658595036c44
+    other: components/postgresql/cloudnative-pg/check.sh 94e329a7e59c
   data.common.sh:
     staging: components/postgresql/statefulset/common.sh c715b7c83537
     other: components/postgresql/cloudnative-pg/common.sh faf72a43b6e4
@@ -253,12 +253,12 @@ ConfigMap nx-persistent/nx-postgresql-store-check (not in staging):
 ConfigMap nx-persistent/nx-postgresql-watchdog (not in staging):
   apiVersion: v1
   data:
-    absent-replicas.sql: components/postgresql/cloudnative-pg/watchdog/absent-replicas.sql e3d86afa56fc
+    absent-replicas.sql: components/postgresql/cloudnative-pg/watchdog/absent-replicas.sql 7b8dce8d5104
     absent_replicas.py: components/postgresql/cloudnative-pg/watchdog/absent_replicas.py d31fd046f8d5
     api.py: components/postgresql/cloudnative-pg/watchdog/api.py 57c65d6643f8
     hung_primary.py: components/postgresql/cloudnative-pg/watchdog/hung_primary.py 60692263d288
     lost_primary.py: components/postgresql/cloudnative-pg/watchdog/lost_primary.py 2d6ff6bc9eb3
-    main.py: components/postgresql/cloudnative-pg/watchdog/main.py 05ddce20be47
+    main.py: components/postgresql/cloudnative-pg/watchdog/main.py 4ccc0677372b
     postgres.py: components/postgresql/cloudnative-pg/watchdog/postgres.py 6064e3265911
   kind: ConfigMap
   metadata:
@@ -511,7 +511,7 @@ Deployment nx-persistent/nx-postgresql-watchdog (not in staging):
     template:
       metadata:
         annotations:
-          checksum/files: 0a15344a2a4d2ee1c5c131457bbb09be2d1261e4761a1e877fb14d024d52094f
+          checksum/files: 4eac188fab3fcbda79cfcd158aee11d0de3fb2570e5636c904cec03dfd824334
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: nx-postgresql-watchdog

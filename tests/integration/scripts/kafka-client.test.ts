@@ -13,7 +13,14 @@ const script = readFileSync(path.resolve(import.meta.dirname, "../../../tools/la
 function argumentsOf(tool: string): string {
   writeFileSync(path.join(folder, tool), '#!/bin/sh\necho "$*"\n', { mode: 0o755 });
   const env = { PATH: `${folder}:${process.env["PATH"] ?? ""}` };
-  const args = ["-euc", script.replaceAll("=/tmp", `=${folder}`), "kafka.sh", tool, "--group", "one"];
+  const args = [
+    "-euc",
+    script.replaceAll("=/tmp", `=${folder}`).replace("/opt/kafka/libs", folder),
+    "kafka.sh",
+    tool,
+    "--group",
+    "one",
+  ];
   return execFileSync("sh", args, { env, encoding: "utf8" }).replace(folder, "/tmp").trim();
 }
 
@@ -36,6 +43,15 @@ test("on Strimzi, Kafka's tools use the replication listener with the broker's c
     `--bootstrap-server nx-kafka-0.brokers:9091 ${option} /tmp/client.properties --group one`;
   expect(argumentsOf("kafka-consumer-groups.sh")).toBe(expected("--command-config"));
   expect(argumentsOf("kafka-console-consumer.sh")).toBe(expected("--consumer.config"));
+  for (const [version, option] of [
+    ["4.1.1", "--consumer.config"],
+    ["4.2.0", "--command-config"],
+  ] as const) {
+    const jar = path.join(folder, `kafka-clients-${version}.jar`);
+    writeFileSync(jar, "");
+    expect(argumentsOf("kafka-console-consumer.sh")).toBe(expected(option));
+    rmSync(jar);
+  }
   const client = readFileSync(path.join(folder, "client.properties"), "utf8");
   expect(client.trim().split("\n")).toEqual(["security.protocol=SSL", ...providers, ...stores]);
 });

@@ -36,8 +36,9 @@ case $tool in
   *) option=--command-config ;;
 esac
 # From Kafka 4.2 on, these tools take the common option, and print a warning among their output if they get the older one.
+# If the version cannot be found, the older option stays, because every version accepts it.
 case $(echo /opt/kafka/libs/kafka-clients-*.jar) in
-  */kafka-clients-3.* | */kafka-clients-4.[01].*) ;;
+  */kafka-clients-3.* | */kafka-clients-4.[01].* | *'*'*) ;;
   *) option=--command-config ;;
 esac
 [ -z "$KAFKA_CLIENT" ] || set -- "$option" "$KAFKA_CLIENT" "$@"

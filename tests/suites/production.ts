@@ -203,7 +203,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-strimzi",
-    minutes: 81,
+    minutes: 58,
     stack: "local-production",
     nodes: 3,
     startsEmpty: true,

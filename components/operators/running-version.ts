@@ -19,6 +19,19 @@ export async function existingDeployment(cluster: ClusterApi, { operators }: Set
   );
 }
 
+/** The version after the update; undefined if the layer does not use the operator, or nobody knows. */
+export async function versionInUse(
+  cluster: ClusterApi,
+  settings: Settings,
+  operator: Operator,
+): Promise<string | undefined> {
+  if (operator.isInstalled(settings)) return settings.operators[operator.section].version;
+  // Of an existing cert-manager, only the API matters.
+  if (!operator.isUsed(settings) || operator.section === "certManager") return undefined;
+  const deployment = await existingDeployment(cluster, settings, operator);
+  return deployment && versionOf(imageOf(deployment));
+}
+
 /** The versions of Kafka that a Deployment of Strimzi runs; undefined if nobody knows. */
 export function kafkaVersionsRunBy(deployment: Deployment): readonly string[] | undefined {
   const known = kafkaVersionsOf[versionOf(imageOf(deployment)) ?? ""];
@@ -48,9 +61,8 @@ export async function withRunningStrimzi(cluster: ClusterApi, settings: Settings
  * If the operator's Deployment cannot be read or names no version, `operators.cloudNativePg.version` counts.
  */
 export async function withRunningCloudNativePg(cluster: ClusterApi, settings: Settings): Promise<Settings> {
-  if (!cloudNativePg.isUsed(settings) || cloudNativePg.isInstalled(settings)) return settings;
+  const version = await versionInUse(cluster, settings, cloudNativePg);
+  if (version === undefined) return settings;
   const { operators } = settings;
-  const found = await existingDeployment(cluster, settings, cloudNativePg);
-  const version = (found && versionOf(imageOf(found))) ?? operators.cloudNativePg.version;
   return { ...settings, operators: { ...operators, cloudNativePg: { ...operators.cloudNativePg, version } } };
 }

@@ -5,23 +5,14 @@ import type { Settings } from "../settings/index.ts";
 import { releaseLine } from "../settings/kafka-strimzi.ts";
 import { isAtLeast } from "../settings/operators.ts";
 import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
-import type { ClusterApi, Sent } from "../cluster/api.ts";
+import type { Sent } from "../cluster/api.ts";
 import { errorUnless, warning, type Finding } from "../cluster/finding.ts";
-import { barmanCloud, cloudNativePg, operators, strimzi, type Operator } from "../operators/catalog.ts";
-import { imageOf, versionOf, type Deployment } from "../operators/deployments.ts";
-import { existingDeployment, kafkaVersionsRunBy } from "../operators/running-version.ts";
+import { barmanCloud, cloudNativePg, operators, strimzi } from "../operators/catalog.ts";
+import type { Deployment } from "../operators/deployments.ts";
+import { existingDeployment, kafkaVersionsRunBy, versionInUse } from "../operators/running-version.ts";
 import { kafkaNodesOf } from "../update/repair-reasons.ts";
 import type { Check } from "./check.ts";
 import { anyMayExist, liveObject } from "./live.ts";
-
-/** The version after the update; undefined if the layer does not use the operator, or nobody knows. */
-async function versionInUse(cluster: ClusterApi, settings: Settings, operator: Operator): Promise<string | undefined> {
-  if (operator.isInstalled(settings)) return settings.operators[operator.section].version;
-  // Of an existing cert-manager, only the API matters.
-  if (!operator.isUsed(settings) || operator.section === "certManager") return undefined;
-  const deployment = await existingDeployment(cluster, settings, operator);
-  return deployment && versionOf(imageOf(deployment));
-}
 
 const ofKind = (kind: string, planned: readonly PlannedResource[]) => planned.filter((each) => kindOf(each) === kind);
 

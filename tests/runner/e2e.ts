@@ -79,7 +79,7 @@ async function configure(
 ): Promise<Outcome> {
   const wantsNewest = process.env["BANA_NEWEST_OPERATORS"] && suite.stack === "local-production" && !suite.startsEmpty;
   const newest = wantsNewest ? await importNewestOperators(environment.stateDir, report) : undefined;
-  const values = { ...suite.settings, ...newest?.barmanCloud, ...newest?.cloudNativePg };
+  const values = { ...suite.settings, ...newest };
   if (Object.keys(values).length === 0) return passed;
   const options = { cwd: checkout, env: plainEnvironment(environment), log };
   return verdict((await run("pulumi", setAll(values), options)) === 0, log);

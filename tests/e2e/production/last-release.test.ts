@@ -101,13 +101,13 @@ test(
   "one update takes the newest plugin and CloudNativePG 1.31",
   async () => {
     const report = screenReporter(join(session().checkout, ".state", "logs"));
-    const { barmanCloud, cloudNativePg } = await importNewestOperators(session().stateDir, report);
-    await pulumi(...setAll({ ...barmanCloud, ...cloudNativePg }));
+    const upgrade = await importNewestOperators(session().stateDir, report);
+    await pulumi(...setAll(upgrade));
     expect(await pulumi("up", "--yes", "--skip-preview")).not.toMatch(/untested|primary may keep/);
     for (const { spec } of await serverPods())
       expect(spec.initContainers?.map(({ image }) => image)).toEqual([
-        cloudNativePg["images.cloudNativePg"],
-        barmanCloud["images.barmanCloudSidecar"],
+        upgrade["images.cloudNativePg"],
+        upgrade["images.barmanCloudSidecar"],
       ]);
     await eventually(isWhole, { timeout: 180 });
     expect(await planned()).toEqual([]);

@@ -16,7 +16,7 @@ import { nodeReport } from "../status/node-reports.ts";
 import type { EndpointSlice } from "../status/operator-reports.ts";
 import { isFine, type Pod, podLines, podProblems, withoutRetried } from "../status/pod-lines.ts";
 import { firingAlerts } from "../status/prometheus.ts";
-import { clusterChecks, driftChecks, endpointSlice, list } from "../status/cluster-checks.ts";
+import { clusterChecks, driftChecks, endpointSlice, list, listIn } from "../status/cluster-checks.ts";
 import { generalKind } from "../status/headlines.ts";
 import { problemFrom } from "../status/messages.ts";
 import {
@@ -124,14 +124,9 @@ async function podReport(target: Target, api: ClusterApi): Promise<Report & { re
 }
 
 /** The events of these pods' namespaces. No others are read, because a deployer has no access to those of the operators. */
-async function eventsAround(api: ClusterApi, pods: readonly Pod[]) {
+function eventsAround(api: ClusterApi, pods: readonly Pod[]) {
   const namespaces = [...new Set(pods.map(({ metadata }) => metadata.namespace))];
-  const kind = { apiVersion: "v1", kind: "Event" };
-  const answers = await Promise.allSettled(namespaces.map((namespace) => api.list<FailedProbe>(kind, namespace)));
-  return {
-    items: answers.flatMap((each) => (each.status === "fulfilled" ? each.value : [])),
-    unread: joined(answers.flatMap((each) => (each.status === "rejected" ? unchecked("events", each.reason) : []))),
-  };
+  return listIn<FailedProbe>(namespaces, api, { apiVersion: "v1", kind: "Event" }, "events");
 }
 
 function storeChecks(target: Target, api: ClusterApi, { stack }: DeployedStack, lost: LostPods): Promise<Report>[] {

@@ -19,15 +19,17 @@ import { runbook } from "./runbook.ts";
 
 export const endpointSlice = { apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice" };
 
-/** The objects of a kind, and a report of the namespaces that could not be read. */
-export async function list<T>(
-  { context }: Target,
-  api: ClusterApi,
-  kind: { apiVersion: string; kind: string },
-  part: string,
-) {
-  // The user's cluster also has pods that this stack does not manage.
-  const scopes = context === undefined ? [undefined] : watchedNamespaces;
+interface Kind {
+  readonly apiVersion: string;
+  readonly kind: string;
+}
+
+/** The layer's objects of a kind. The user's cluster also has objects that this stack does not manage. */
+export const list = <T>({ context }: Target, api: ClusterApi, kind: Kind, part: string) =>
+  listIn<T>(context === undefined ? [undefined] : watchedNamespaces, api, kind, part);
+
+/** The objects of a kind, and a report of the namespaces that could not be read. `undefined` stands for all namespaces. */
+export async function listIn<T>(scopes: readonly (string | undefined)[], api: ClusterApi, kind: Kind, part: string) {
   const answers = await Promise.allSettled(scopes.map((namespace) => api.list<T>(kind, namespace)));
   return {
     items: answers.flatMap((answer) => (answer.status === "fulfilled" ? answer.value : [])),

@@ -14,8 +14,8 @@ import type { Reporter } from "../../../../tools/local/report.ts";
 import { importImages } from "../../../../tools/local/startup.ts";
 import { pidOf } from "../../../../tools/local/workers.ts";
 
-/** Gives every node the images. Returns, for each operator, the settings that docs/operators.md changes to upgrade it. */
-export async function importNewestOperators(stateDir: string, report: Reporter) {
+/** Gives every node the images. Returns the settings that docs/operators.md changes to upgrade both operators. */
+export async function importNewestOperators(stateDir: string, report: Reporter): Promise<Record<string, string>> {
   const control = readSpec(stateDir);
   const { images, manifests } = await buildNewestOperators({ cacheDir: control.cacheDir, report });
   for (const node of [control, ...workersOf(control)])
@@ -27,12 +27,10 @@ export async function importNewestOperators(stateDir: string, report: Reporter) 
   });
   const pluginManifest = readFileSync(join(manifests, newestOperatorManifests.barmanCloud.name));
   return {
-    barmanCloud: {
-      ...release("barmanCloud"),
-      "operators.barmanCloud.sha256": createHash("sha256").update(pluginManifest).digest("hex"),
-      "images.barmanCloudSidecar": newestOperatorImages.barmanCloudSidecar.reference,
-    },
+    ...release("barmanCloud"),
+    "operators.barmanCloud.sha256": createHash("sha256").update(pluginManifest).digest("hex"),
+    "images.barmanCloudSidecar": newestOperatorImages.barmanCloudSidecar.reference,
     // The program knows this manifest's checksum.
-    cloudNativePg: release("cloudNativePg"),
+    ...release("cloudNativePg"),
   };
 }

@@ -1,6 +1,6 @@
 import type { ClusterApi } from "../../../components/cluster/api.ts";
 import { expiryWarningDays, tlsRecord, type TlsRecord } from "../../../components/contract/tls.ts";
-import { setCommand } from "../../../components/settings/commands.ts";
+import { settingAt } from "../../../components/settings/commands.ts";
 import { readServers } from "../../../components/tls/live-servers.ts";
 import { cutOffByStep } from "../../../components/tls/steps.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
@@ -49,7 +49,7 @@ async function stepReport(target: Target, api: ClusterApi, mode: TlsRecord["mode
       failure("The first update is unfinished", details, runbook.update),
     );
   }
-  const setBack = setCommand("tls.mode", mode).replace("pulumi config", pulumiHint(target, "config"));
+  const setBack = pulumiHint(target, "config", "set", "--path", settingAt("tls.mode"), mode);
   const details = [
     `These servers already have the mode ${first.mode}: ${changed.map(({ name }) => name).join(", ")}.`,
     cutOffByStep(mode, first.mode),

@@ -101,7 +101,7 @@ describe("an update with a wrong login", () => {
     await configure("objectStore.credentials.secretAccessKey", "wrong");
     result = await tryPulumi(["up", "--yes", "--skip-preview"]);
   });
-  // The next update of the stack, by the tests of a recovery, applies it.
+  // On a cluster that is kept, the next update applies it.
   afterAll(async () => {
     const credentials = readFileSync(path.join(session().stateDir, "object-store", "credentials.json"), "utf8");
     const { secretAccessKey } = JSON.parse(credentials) as { secretAccessKey: string };

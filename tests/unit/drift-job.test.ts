@@ -16,7 +16,7 @@ const metadata = { name: "pools", namespace: "nx-persistent" };
 const inputs = { apiVersion: "v1", kind: "ConfigMap", metadata, data: { size: "20" } };
 const outputs = { ...inputs, metadata: { ...metadata, resourceVersion: "1" } };
 
-async function job(size: string, { pulumi = `cat "${folder}/$2"`, status = 200 } = {}) {
+async function job(size: string, { pulumi = `cat "${folder}/$2"`, status = 200, newest = {} } = {}) {
   const cluster = clusterWith([{ ...inputs, data: { size } }]);
   const server = createServer(({ url = "" }, response) => {
     void cluster.lookUp(url).then(({ object = {} }) => response.writeHead(status).end(JSON.stringify(object)));
@@ -32,7 +32,7 @@ async function job(size: string, { pulumi = `cat "${folder}/$2"`, status = 200 }
     deployment: { resources: [provider, { type: "kubernetes:core/v1:ConfigMap", custom: true, inputs, outputs }] },
   });
   write("history", [
-    { kind: "refresh", environment: { "git.head": "merged" } },
+    { kind: "refresh", environment: { "git.head": "merged" }, ...newest },
     { kind: "update", environment: { "git.head": "approved" } },
   ]);
   writeFileSync(join(folder, "pulumi"), `#!/bin/sh\n${pulumi}\n`, { mode: 0o755 });
@@ -48,6 +48,16 @@ test("a changed field fails, and the repair starts from the deployed commit", as
   const { code, stdout } = await job("99");
   expect(stdout).toMatch(/^ConfigMap nx-persistent\/pools: data\.size[^]*git checkout approved\n.*pulumi up/);
   expect(code).toBe(1);
+});
+
+test.each([
+  [{ result: "in-progress" }, 0],
+  [{ result: "succeeded", endTime: "2999-01-01T00:00:00.000Z" }, 0],
+  [{ result: "succeeded", endTime: "2020-01-01T00:00:00.000Z" }, 1],
+])("after the update %j, a changed field gives the exit code %d", async (update, expected) => {
+  const { code, stdout } = await job("99", { newest: { kind: "update", ...update } });
+  expect(stdout).toContain(expected === 0 ? "An update ran during this check" : "changed outside Pulumi");
+  expect(code).toBe(expected);
 });
 
 test.each([{ pulumi: "exit 1" }, { status: 403 }])("a comparison that fails (%j) advises no update", async (fault) => {

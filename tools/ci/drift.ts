@@ -12,6 +12,8 @@ import { print, printError } from "../launcher/terminal/print.ts";
 /** An entry of `pulumi stack history`, which begins with the newest. */
 interface Operation {
   readonly kind: string;
+  readonly result?: string;
+  readonly endTime?: string;
   readonly environment?: Readonly<Record<string, string>> | null;
 }
 
@@ -22,8 +24,11 @@ function read(stack: string, ...args: string[]): unknown {
   );
 }
 
-function advice(stack: string): string {
-  const history = read(stack, "history", "--json", "--page-size=100") as readonly Operation[];
+/** On GitHub, this job cannot wait for updates: in their concurrency group, it would cancel an update that is queued. */
+const overlapsThisJob = ({ result, endTime = "" }: Operation): boolean =>
+  result === "in-progress" || Date.parse(endTime) > performance.timeOrigin;
+
+function advice(stack: string, history: readonly Operation[]): string {
   const last = history.find(({ kind }) => kind === "update")?.environment;
   const commit = last?.["git.head"];
   return [
@@ -54,7 +59,14 @@ async function main(stack: string): Promise<number> {
     return 0;
   }
   print(lines.join("\n"));
-  print(advice(stack));
+  const history = read(stack, "history", "--json", "--page-size=100") as readonly Operation[];
+  if (history[0]?.kind === "update" && overlapsThisJob(history[0])) {
+    print(
+      "An update ran during this check and may have caused these differences. The next check will report those that remain.",
+    );
+    return 0;
+  }
+  print(advice(stack, history));
   return 1;
 }
 

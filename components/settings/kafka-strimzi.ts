@@ -39,6 +39,13 @@ export const releaseLine = (version: string): number => {
   return Number(major) * 1000 + Number(minor);
 };
 
+/** Only the release lines that this program knows can be checked. */
+function isReleased(metadataVersion: string): boolean {
+  const [line, level = 0] = metadataVersion.split("-IV");
+  const last = metadataVersionOf(`${line}.0`)?.split("-IV")[1];
+  return last === undefined || Number(level) <= Number(last);
+}
+
 export const kafkaStrimzi = z
   .strictObject({
     version: z
@@ -50,6 +57,7 @@ export const kafkaStrimzi = z
     metadataVersion: z
       .string()
       .regex(/^\d+\.\d+(-IV\d+)?$/, "is not a metadata version, such as 4.1-IV1")
+      .refine(isReleased, "is not a metadata version that Kafka has released, such as 4.1-IV1")
       .meta({ placeholder: "4.1-IV1" })
       .optional()
       .describe(

@@ -75,6 +75,11 @@ describe("settings", () => {
     expect(problemsOf({ implementation: "strimzi", strimzi })).toContain("is newer than Kafka 4.1.1 supports");
   });
 
+  test("the metadata version must exist", () => {
+    const strimzi = { version: "4.2.0", metadataVersion: "4.1-IV2" };
+    expect(problemsOf({ implementation: "strimzi", strimzi })).toContain("that Kafka has released");
+  });
+
   test("installing the operator needs the digest of its manifest, and tells how to compute it", () => {
     expect(problemsOf({}, { strimzi: { mode: "install" } })).toMatch(
       /operators\.strimzi\.sha256 is required .*curl -fsSL https:\/\/github\.com\/strimzi\/.*strimzi-cluster-operator-1\.0\.1\.yaml \| sha256sum/,

@@ -21,7 +21,8 @@ function parse(args: readonly string[]) {
     requireOneValue(tokens);
     requireText("stack", values.stack);
     requireText("out", values.out);
-    return values;
+    // Pulumi accepts ORGANIZATION/PROJECT/STACK, and names the stack's file after the last part.
+    return { ...values, stack: values.stack.replace(/^(\w[\w.-]*\/){1,2}/, "") };
   } catch (error) {
     throw new UsageError(`${(error as Error).message}\nSee: npm run render -- --help`);
   }

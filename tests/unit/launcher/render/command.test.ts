@@ -1,5 +1,5 @@
 /** `npm run render` as a user types it, with no kubeconfig and no program on PATH. */
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { stringify } from "yaml";
 import { parseManifest } from "../../../../components/operators/manifest.ts";
 import { sha256 } from "../../../../components/passwords/digest.ts";
@@ -118,6 +118,22 @@ test.each([["--stack=stagin"], ["--out="], [`--out=${copy.path("Pulumi.yaml")}`]
     expect(copy.run("render", [option])).toMatchObject({ status: 2, stdout: "" });
   },
 );
+
+test("a stack is found by its qualified name, in the project's stackConfigDir", () => {
+  const project = readFileSync(copy.path("Pulumi.yaml"), "utf8");
+  writeFileSync(copy.path("Pulumi.yaml"), `${project}stackConfigDir: stacks\n`);
+  mkdirSync(copy.path("stacks"));
+  writeFileSync(
+    copy.path("stacks/Pulumi.east.yaml"),
+    stringify({
+      config: { "bana-data-layer:redis": { storage: "7Gi" }, "bana-data-layer:cluster": { context: "east" } },
+    }),
+  );
+  const result = copy.run("render", ["--stack", "organization/bana-data-layer/east"]);
+  writeFileSync(copy.path("Pulumi.yaml"), project);
+  expect(result).toMatchObject(accepted);
+  expect(result.stdout).toContain("storage: 7Gi");
+});
 
 test("violations of single objects and of the whole stack are named, and fail", () => {
   // The settings refuse what the pack would, so this changes the program and the pack's configuration.

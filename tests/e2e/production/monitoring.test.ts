@@ -5,7 +5,7 @@ import { buildMinutes, firing, scrapedTargets, startMonitoring, withoutSeries } 
 import { backUp } from "../support/production/backup-jobs.ts";
 import { archiveAll } from "../support/production/backups.ts";
 import { drill, spoil } from "../support/production/bucket.ts";
-import { primaryPod } from "../support/production/cluster.ts";
+import { primaryPod, sql } from "../support/production/cluster.ts";
 import { declareShop, runExample } from "../support/search.ts";
 import { settings } from "../support/settings.ts";
 
@@ -14,6 +14,8 @@ beforeAll(async () => {
   await backUp({ namespace: "nx-broker", name: "nx-redis-backup" }, "monitored", "Complete");
   await declareShop();
   await runExample();
+  // The test of search has dropped these tables with their rows, so creating them again opens a gap.
+  await sql("select debezium.read_journal(); delete from debezium.lost_slot");
   await startMonitoring();
 }, buildMinutes * 60_000);
 

@@ -137,7 +137,7 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
   };
 
   // Version 3.0 has stored the offset of a snapshot by then, and takes it for that of an interrupted first snapshot.
-  const blocking = hasOldDebezium ? "or that of an interrupted snapshot" : undefined;
+  const blocking = hasOldDebezium ? "or its first snapshot was interrupted" : undefined;
   /** The last member is the cause that `status` names. Without one, no person is needed. */
   const cases: readonly (readonly [keyof typeof ways, keyof typeof interruptions, string?])[] = [
     ["a call sends tables", "the pod is deleted"],

@@ -12,6 +12,7 @@ const help = "See: npm test -- --help";
 
 /** Suites that have become part of another one. */
 const merged = new Map([
+  ["local-gaps", "local-cdc"],
   ["production-archive", "production-settings"],
   ["production-clients", "production-settings"],
   ["production-parameters", "production-settings"],

@@ -3,7 +3,7 @@ import { ofClients, ofParameters, ofTls, policyTests, type Suite } from "./suite
 export const localSuites: readonly Suite[] = [
   {
     name: "core",
-    minutes: 22,
+    minutes: 14,
     stack: "local",
     files: [
       "provision",
@@ -48,16 +48,9 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-cdc",
-    minutes: 14,
+    minutes: 30,
     stack: "local",
-    files: ["cdc-health", "cdc-events", "cdc-failures"],
-    covers: ["components/debezium", "docs/events.md"],
-  },
-  {
-    name: "local-gaps",
-    minutes: 18,
-    stack: "local",
-    files: ["cdc-completeness"],
+    files: ["cdc-health", "cdc-events", "cdc-failures", "cdc-completeness"],
     covers: ["components/debezium", "docs/events.md"],
   },
   {
@@ -159,7 +152,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-gitlab",
-    minutes: 19,
+    minutes: 10,
     stack: "local",
     startsEmpty: true,
     files: ["pipeline"],
@@ -184,7 +177,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "migrate",
-    minutes: 24,
+    minutes: 22,
     stack: "local",
     startsEmpty: true,
     files: ["upgrade", "hand-made"],

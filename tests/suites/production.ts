@@ -107,7 +107,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-settings",
-    minutes: 33,
+    minutes: 23,
     stack: "local-production",
     settings: fewerReplicas,
     files: production("client-rights", "server-parameters", "postgresql-backup"),

@@ -121,7 +121,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-tls",
-    minutes: 49,
+    minutes: 30,
     stack: "local-production",
     startsEmpty: true,
     files: production("tls-steps"),

@@ -113,8 +113,11 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     },
     "a column is added": () => meanwhile(`alter table ${large} add added text`),
     "a column is dropped": () => meanwhile(`alter table ${large} drop spare`),
+    // The writer can insert a row between the two statements.
     "the table is truncated": () =>
-      meanwhile(`truncate ${large}; insert into ${large} (id) select generate_series(10000, 25000)`),
+      meanwhile(
+        `truncate ${large}; insert into ${large} (id) select generate_series(10000, 25000) on conflict do nothing`,
+      ),
     // Debezium has read the columns of all tables before the first row.
     "a later table loses a column": () => sql(`alter table ${small} drop spare`),
   };

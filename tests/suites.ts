@@ -1,4 +1,4 @@
-/** The end-to-end suites. Each gets a new cluster, needs no other suite, and should take at most 25 minutes on two cores. */
+/** The end-to-end suites. Each gets a new cluster and needs no other suite. Aim at half an hour on two cores. */
 import { localSuites } from "./suites/local.ts";
 import { productionSuites } from "./suites/production.ts";
 import type { Suite } from "./suites/suite.ts";

@@ -64,7 +64,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-gaps",
-    minutes: 45,
+    minutes: 34,
     stack: "local-production",
     settings: { ...fewOtherPods, "debezium.workers": 2 },
     files: production("cdc-completeness"),
@@ -129,7 +129,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-certificates",
-    minutes: 34,
+    minutes: 22,
     stack: "local-production",
     startsEmpty: true,
     settings: fewerReplicas,

@@ -48,7 +48,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-cdc",
-    minutes: 30,
+    minutes: 31,
     stack: "local",
     files: ["cdc-health", "cdc-events", "cdc-failures", "cdc-completeness"],
     covers: ["components/debezium", "docs/events.md"],

@@ -77,6 +77,12 @@ test("the events of the operators' namespaces are needed only for an unhealthy p
   expect(await withOperator("False")).toMatch(/^events +unknown .*cert-manager/m);
 });
 
+test("a manual change is listed before the stores' failures, and says what has changed", async () => {
+  expect(await status(/^$/)).toMatch(
+    /^FAILURE +Objects differ from the stack\n +Secret nx-broker\/login: missing\n.*^FAILURE +A store's Service/ms,
+  );
+});
+
 test("without the state, the cluster is still checked", async () => {
   expect(await status(/^state$|batch/)).toMatch(/^pod .*^stack +unknown +not logged in.*^backups /ms);
 });

@@ -79,14 +79,17 @@ export async function statusCommand(given: Target): Promise<number> {
     const details = [`The stack is locked by ${holder}. Objects may differ from the stack until the update ends.`];
     show(reported(row("stack", "updating", holder), notice("An update is running", details, runbook.update)));
   }
+  const drift = Promise.all(deployed ? driftChecks(target, api, deployed) : []);
   const reports = await reporterOf(target).phase("Checking the data layer", () =>
     Promise.all([
       ...(deployed ? storeChecks(target, api, deployed, lost) : [check("tls", () => tlsReport(target, api))]),
       ...clusterChecks(target, api, lost),
       check("alert", async () => (hasMonitoring(target) ? firingAlerts(await kubectlFor(target)) : joined([]))),
-      ...(deployed ? driftChecks(target, api, deployed) : []),
+      drift.then((parts) => ({ ...joined(parts), problems: [] })),
     ]),
   );
+  // Causes come before their effects: a manual change can explain missing pods, and missing pods can explain what the stores report.
+  problems.push(...joined((await drift).toReversed()).problems);
   show(joined(reports));
   printStyled(summary(problems, process.stdout.isTTY ? process.stdout.columns : undefined));
   return hasFailure(problems) ? 1 : 0;
@@ -183,7 +186,7 @@ async function storeReport(
       `${title}: clients cannot connect to the Service ${service}. List the pods:`,
       { command: `${kubectlHint(target)} get pods --namespace ${namespace} --output wide` },
     ];
-    found.unshift(failure("A store has no ready pod", details, source.fallback.link));
+    found.unshift(failure("A store's Service reaches no ready pod", details, source.fallback.link));
   }
   const unknown = [...new Set(errors)].map((error) => failedCheck(title, commandsFor(target, error)));
   return reported(row("store", state, `${title}, ${hostAndPort(connection)}`), ...found, ...unknown);

@@ -14,7 +14,7 @@ import { detailsOf } from "./messages.ts";
 import { operatedObjectReports } from "./operated-objects.ts";
 import { type EndpointSlice, operatorReports, type PostgresqlCluster } from "./operator-reports.ts";
 import type { LostPods } from "./pods-on-lost-nodes.ts";
-import { check, failure, joined, reported, row, unchecked, type Report } from "./report.ts";
+import { check, failure, firstFew, joined, reported, row, unchecked, type Report } from "./report.ts";
 import { runbook } from "./runbook.ts";
 
 export const endpointSlice = { apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice" };
@@ -96,14 +96,10 @@ export function driftChecks(target: Target, api: ClusterApi, { stack }: Deployed
       };
     }),
     check("object", async () => {
-      const drifts = await findDrift(api, stack);
-      const lines = driftLines(drifts).map((line) => row("object", "differs", line));
-      if (lines.length === 0) return joined([]);
-      const details = [
-        drifts.map(({ object }) => object).join(", "),
-        "Repair them with:",
-        { command: startHint(target) },
-      ];
+      const differences = driftLines(await findDrift(api, stack));
+      if (differences.length === 0) return joined([]);
+      const lines = differences.map((line) => row("object", "differs", line));
+      const details = [...firstFew(differences), "Repair them with:", { command: startHint(target) }];
       return { lines, problems: [failure("Objects differ from the stack", details, runbook.drift)] };
     }),
   ];

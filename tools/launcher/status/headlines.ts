@@ -25,12 +25,13 @@ export const kinds: readonly Kind[] = [
     "has lost WAL",
   ]),
   kind("Commits are waiting for a replica", runbook.postgresql, ["commits wait:", "commits have waited"]),
+  kind("PostgreSQL refuses writes", runbook.postgresql, ["transactions are read-only"]),
   kind("A failover could lose change events", runbook.wal, ["copy of Debezium's slot"]),
   kind("WAL archiving has stopped", runbook.backups, ["WAL is not archived"]),
   kind("A volume can fill up", runbook.fullVolume, [" can fill"]),
   kind("A login is refused", runbook.login, ["refuses the login of", "may not log in"]),
   kind("A client's rights are not as declared", runbook.login, [".postgresql: ", "the changed rights"]),
-  kind("The pooler does not serve clients", runbook.connections, [
+  kind("The pooler does not serve clients", runbook.postgresql, [
     "is paused. Resume",
     "no answer through the pooler",
     "the admin console does not",
@@ -40,6 +41,7 @@ export const kinds: readonly Kind[] = [
   kind("Indexes may need to be rebuilt", runbook.sortOrder, ["the sort order of"]),
   // Redis, Kafka and Typesense
   kind("Redis refuses commands", runbook.redis, ["CLUSTERDOWN: ", "refuses writes with"]),
+  kind("Redis has unassigned slots", runbook.redis, ["slots are assigned to none"]),
   kind("Redis depends on one node or zone", runbook.sharedNode, ["all of Redis would stop", "have the same keys"]),
   kind("Kafka has no active controller", runbook.kafka, ["no controller leads"]),
   kind("A Kafka broker is down", runbook.kafka, ["is not in service"]),
@@ -50,6 +52,11 @@ export const kinds: readonly Kind[] = [
   kind("Clients cannot verify a server", runbook.certificates, ["the certificate of", "fails a TLS handshake"]),
   // Change data capture
   { ...kind("Debezium's connector has failed", runbook.silentCapture, ["the connector failed:"]), quotesData: true },
+  kind("Change events have stopped", runbook.silentCapture, [
+    "the connector was paused",
+    "the connector is not registered",
+    "no change reaches Debezium",
+  ]),
   kind("Change events are delayed", runbook.silentCapture, [
     "change events are",
     "change events wait for",

@@ -8,7 +8,7 @@ import {
 import type { NodeChoice } from "../../../components/placement/nodes.ts";
 import { type FailedProbe, latestProbeFailures } from "./failed-probes.ts";
 import { killedForMemory } from "./memory.ts";
-import { failure, warning, type Problem } from "./report.ts";
+import { failure, firstFew, warning, type Problem } from "./report.ts";
 import { runbook } from "./runbook.ts";
 
 export interface Pod extends PodStatus {
@@ -59,16 +59,20 @@ export function podProblems(pods: readonly Pod[], keptJobs: readonly string[], k
     ),
   );
   const unready = pods.filter((pod) => !isFine(pod, keptJobs));
-  const first = unready[0]?.metadata;
+  // An application's pod is often unready only because a store's pod is.
+  const first = (unready.find(isOfLayer) ?? unready[0])?.metadata;
   if (first === undefined) return warnings;
   const headline = unready.length === 1 ? "A pod is not ready" : `${unready.length} pods are not ready`;
   const details = [
     unready.map(nameOf).join(", "),
-    "Any known reason is below the pod's row. To see a pod's state and events:",
+    ...firstFew(containerProblems(unready).map(problemLine)),
+    "The pods' rows above may say more. To see a pod's state and events:",
     { command: `${kubectl} describe pod --namespace ${first.namespace} ${first.name}` },
   ];
   return [failure(headline, details, runbook.firstLook), ...warnings];
 }
+
+const isOfLayer = ({ metadata }: Pod): boolean => metadata.labels?.["app.kubernetes.io/part-of"] === "bana-data-layer";
 
 /** Leaves out the failed attempts of Jobs that then succeeded. */
 export function withoutRetried(pods: readonly Pod[]): Pod[] {

@@ -31,6 +31,10 @@ export const notice = problem("notice");
 export const hasFailure = (problems: readonly Problem[]): boolean =>
   problems.some(({ severity }) => severity === "failure");
 
+/** Keeps a problem short when it repeats what the rows say. */
+export const firstFew = (lines: readonly string[]): readonly string[] =>
+  lines.length <= 6 ? lines : [...lines.slice(0, 5), `The rows above show ${lines.length - 5} more.`];
+
 export const row = (part: string, state: string, text: string): string =>
   `${part.padEnd(8)} ${state.padEnd(10)} ${text}`;
 

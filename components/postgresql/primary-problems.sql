@@ -5,6 +5,22 @@ select format('not owned by the application: %s. Hand over: kubectl exec --names
          string_agg(pg_describe_object(classid, objid, 0), ', '), current_database())
   from data_layer.foreign_owned having count(*) > 0;
 
+-- A server that is read-only by default passes every probe. The database's owner is the application's role, and the most specific
+-- setting applies to its sessions.
+select format('the application''s transactions are read-only, because default_transaction_read_only is on. Reset it: kubectl exec'
+         ' --namespace nx-persistent service/nx-postgresql-primary -- psql --username=postgres --dbname=postgres'
+         ' --command ''set default_transaction_read_only = off'' --command ''alter %s reset default_transaction_read_only'''
+         ' --command ''select pg_reload_conf()''. Open sessions can keep the old value, so then delete the poolers'' pods, one at a time', scope)
+  from (
+    select split_part(item, '=', 2) as value, 2 * (setrole <> 0)::int + (setdatabase <> 0)::int as precedence,
+           concat('role ', coalesce(nullif(setrole, 0)::regrole::text, 'all'),
+                  case when setdatabase <> 0 then ' in database ' || quote_ident(datname) end) as scope
+      from pg_database d join pg_db_role_setting on setdatabase in (0, d.oid) and setrole in (0, datdba), unnest(setconfig) as item
+     where datname = current_database() and item ^@ 'default_transaction_read_only='
+    union all select setting, -1, 'system' from pg_settings where name = 'default_transaction_read_only' and source = 'configuration file'
+    order by precedence desc limit 1
+  ) where value::boolean;
+
 -- They go with `drop schema public cascade`. As in reconcile/extensions.sql, the fix runs their scripts where the application cannot
 -- have left objects.
 select format('extensions are missing, probably because the schema public was dropped: %s. Create them again: kubectl exec --namespace'

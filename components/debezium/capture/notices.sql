@@ -26,6 +26,9 @@ begin
                 then 'If consumers must not keep the removed rows, let them read to the end and empty their copies of this table. Then send'
                      ' the table again and dismiss this notice: '
                      || debezium.command(format('call debezium.send_tables(%s); delete from debezium.notice where id = %s', t.id::oid, n.id))
+                when exists (select from debezium.request r where r.table_id = t.id and not r.is_held
+                                and (r.filter, r.surrogate_key) is null and coalesce(r.ticket > n.id, true))
+                then 'A snapshot of the table has been requested, and will end this notice'
                 else 'Send the table again: ' || debezium.command(format('call debezium.send_tables(%s)', t.id::oid)) end
       from debezium.declared_table t
       left join debezium.notice n using (name)

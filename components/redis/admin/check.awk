@@ -51,14 +51,19 @@ END {
       (replicas > 0 ? ". Only if they are lost for good, as with their zone, have their replicas take over: " TAKE_OVER : ""))
     if (served < 16384) problem("CLUSTERDOWN: " 16384 - served " of 16384 slots are not served: commands for their keys fail")
     for (i = 1; i <= count; i++) explain(hosts[i])
+    if (problems == 1 && info["cluster_slots_assigned"] < 16384) problem("all nodes answer, but some slots are assigned to none of them. " FIX)
     if (!problems && serving < masters) problem(serving " masters serve slots, " masters " are declared. " FIX)
     if (!problems) for (id in name) count_replicas(id)
     if (!problems && replicas > 0) find_neighbours()
     if (!problems && on_machines >= 3) for (id in name) find_crowded_shard(id)
     if (!problems && moving) problem("slots are being moved between nodes. " FIX)
   }
+  cause["OOM"] = "its data has reached redis.maxmemory"
+  cause["MISCONF"] = "it cannot write to its volume"
+  cause["NOREPLICAS"] = "too few of its replicas are connected"
   for (i = 1; i <= count; i++) if (hosts[i] in refusal) {
-    problem(short(hosts[i]) " refuses writes with " refusal[hosts[i]] ". See \"Redis refuses writes\" in docs/on-call.md")
+    reply = refusal[hosts[i]]
+    problem(short(hosts[i]) " refuses writes with " reply ", because " cause[reply] ". See \"Redis refuses writes\" in docs/on-call.md")
   }
   exit (problems > 0)
 }

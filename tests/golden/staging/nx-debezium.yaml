@@ -17,7 +17,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     locks.sql: components/store/locks.sql f2e0733c5413
     lost-worker.sql: components/debezium/capture/lost-worker.sql a93aaa40576f
     messages.sql: components/debezium/capture/messages.sql 4116e672edda
-    notices.sql: components/debezium/capture/notices.sql 05bb2a426280
+    notices.sql: components/debezium/capture/notices.sql fe3ea173a9a7
     obstacles.sql: components/debezium/capture/obstacles.sql 0cf69154145d
     problems.sql: components/debezium/capture/problems.sql ff738b998ac0
     publication.sql: components/debezium/capture/publication.sql 6356f40621f9
@@ -390,7 +390,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: cadcbe3c056cafeaba6de000f864abaeab89d6827bea0a350c6d3a3e6dda9d99
+          checksum/files: 0757be852bf858413f423933088f8dbd0a9d505dddf182157850e3980327b575
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

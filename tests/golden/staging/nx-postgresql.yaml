@@ -91,7 +91,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     ownership.sql: components/postgresql/ownership.sql abbcda0ba00d
     pg_hba.conf: components/postgresql/statefulset/pg_hba.conf b62233d4fa9e
     prepare-replica.sh: components/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
-    primary-problems.sql: components/postgresql/primary-problems.sql d0e409a5aa68
+    primary-problems.sql: components/postgresql/primary-problems.sql 04ec16568f2f
     promote.sh: components/postgresql/statefulset/promote.sh 59994a722d5a
     standby.sh: components/postgresql/statefulset/standby.sh 2ccf6aa2d67b
     start-primary.sh: components/postgresql/statefulset/start-primary.sh 3114799fa148

@@ -178,6 +178,7 @@ test("skipping bad events is one gap", async () => {
 test("a notice ends only with a complete snapshot that began after its migration", async () => {
   await send();
   await app("alter table sale.t add note text default ''");
+  expect(await notices()).toEqual([expect.stringContaining("Send the table again")]);
   await finish();
   const conditions = [{ "data-collection": "sale.t", filter: "id > 1" }];
   await signal("execute-snapshot", { "data-collections": ["sale.t"], "additional-conditions": conditions });
@@ -186,7 +187,7 @@ test("a notice ends only with a complete snapshot that began after its migration
   expect([await states(), (await notices()).length]).toEqual([[], 1]);
   await follow((await notices())[0]);
   await beat();
-  expect(await notices()).toHaveLength(1);
+  expect(await notices()).toEqual([expect.stringMatching(/will end this notice$/)]);
   await finish();
   expect(await notices()).toEqual([]);
 });

@@ -214,6 +214,22 @@ describe("three masters, one of them with a replica", () => {
   });
 });
 
+describe("a cluster with slots that somebody has unassigned", () => {
+  beforeAll(() => cluster());
+  afterAll(() => nodes.remove());
+
+  test("is told to run the init Job, which assigns them", async () => {
+    // A node learns a slot's owner again from a message that the owner sent earlier.
+    await eventually(async () => {
+      for (const n of [2, 1, 0]) await nodes.cli(n, "cluster", "delslotsrange", "16380", "16383");
+      expect((await nodes.script(0, "check.sh")).output).toMatch(/assigned to none of them.*nx-redis-cluster-init/);
+    }, often);
+    await succeed(0, "cluster-init.sh");
+    await succeed(0, "check.sh");
+    expect(await served()).toBe(count);
+  });
+});
+
 describe("a cluster with a replica of each master", () => {
   const zones = ["a", "b", "c", "b", "c", "a"];
 

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { databaseCheck } from "../../../components/debezium/capture/pods.ts";
+import { detailsOf } from "../../../tools/launcher/status/messages.ts";
 import { Pair, scripts, sharedFiles } from "./server.ts";
 
 const project = path.resolve(import.meta.dirname, "../../..");
@@ -158,6 +159,37 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     const [commands = ""] = /^reindex [^`]*/m.exec(read("docs/operations.md")) ?? [];
     for (const command of commands.trim().split("\n")) primary.sql(command.replace("NAME", "sale.vi"));
     expect(primary.script("check.sh")).toEqual(well);
+  });
+
+  test.each([
+    "system",
+    "role all",
+    `database ${database}`,
+    `role ${application}`,
+    `role ${application} in database ${database}`,
+  ])("is told that `alter %s` has made the application read-only, until the printed command has run", (scope) => {
+    const { primary } = pair;
+    const write = () => loggedIn(application, "-c", "begin; create table sale.written (); rollback").code;
+    primary.sql(`alter ${scope} set default_transaction_read_only = yes`);
+    primary.sql("select pg_catalog.pg_reload_conf()");
+    expect(write()).not.toBe(0);
+    const found = primary.script("check.sh");
+    expect(found).toEqual({ code: 1, output: expect.stringMatching(/^the application's transactions are read-only/) });
+    expect(primary.run("sh", path.join(operated, "check.sh"), "1", "0", "15")).toEqual(found);
+    const [command = ""] = detailsOf(found.output).flatMap((detail) =>
+      typeof detail === "string" ? [] : detail.command,
+    );
+    primary.run("sh", "-c", command.replace(/^.* -- /, ""));
+    expect([write(), primary.script("check.sh")]).toEqual([0, well]);
+  });
+
+  test("is healthy if the database is read-only for all roles except the application's", () => {
+    const { primary } = pair;
+    const name = "default_transaction_read_only";
+    primary.sql(`alter database ${database} set ${name} = on; alter role ${application} set ${name} = off`);
+    const found = primary.script("check.sh");
+    primary.sql(`alter database ${database} reset ${name}; alter role ${application} reset ${name}`, "postgres");
+    expect(found).toEqual(well);
   });
 
   test("is told when the WAL that a slot may retain no longer fits beside the data", () => {

@@ -38,6 +38,10 @@ export const commonLabels = {
   "app.kubernetes.io/managed-by": "pulumi",
 };
 
+/** Whether labels are those of a pod of the data layer. Unlike its objects, its pods may be managed by an operator. */
+export const isPartOfDataLayer = (labels: Readonly<Record<string, string>> = {}): boolean =>
+  labels["app.kubernetes.io/part-of"] === commonLabels["app.kubernetes.io/part-of"];
+
 /** Whether labels are those of an object of the data layer. */
 export const isOfDataLayer = (labels: Readonly<Record<string, string>> = {}): boolean =>
   Object.entries(commonLabels).every(([key, value]) => labels[key] === value);

@@ -2,7 +2,7 @@
 import type { V1NetworkPolicy, V1Pod, V1PodSpec } from "@kubernetes/client-node";
 import type { ClusterApi, LiveObject } from "../cluster/api.ts";
 import { warning, type Finding } from "../cluster/finding.ts";
-import { namespaces } from "../contract/names.ts";
+import { isPartOfDataLayer, namespaces } from "../contract/names.ts";
 import { selects } from "../ownership/hand-made/comparison/selector.ts";
 import type { Settings } from "../settings/index.ts";
 import type { Check } from "./check.ts";
@@ -25,8 +25,7 @@ async function checkNamespace(cluster: ClusterApi, settings: Settings, namespace
     );
   if (!restricts && isIsolated({})) return [];
   const pods = (await cluster.itemsAt<V1Pod>(`/api/v1/namespaces/${namespace}/pods`)).filter(
-    ({ metadata, status }) =>
-      status?.phase === "Running" && metadata?.labels?.["app.kubernetes.io/part-of"] !== "bana-data-layer",
+    ({ metadata, status }) => status?.phase === "Running" && !isPartOfDataLayer(metadata?.labels),
   );
   // NetworkPolicies do not apply to the host's network.
   const isolated = pods.filter((pod) => !pod.spec?.hostNetwork && !isIsolated(pod)).map(workloadOf);

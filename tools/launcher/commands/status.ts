@@ -79,18 +79,19 @@ export async function statusCommand(given: Target): Promise<number> {
     const details = [`The stack is locked by ${holder}. Objects may differ from the stack until the update ends.`];
     show(reported(row("stack", "updating", holder), notice("An update is running", details, runbook.update)));
   }
-  const drift = Promise.all(deployed ? driftChecks(target, api, deployed) : []);
-  const reports = await reporterOf(target).phase("Checking the data layer", () =>
-    Promise.all([
+  const [reports, drift] = await reporterOf(target).phase("Checking the data layer", () => {
+    const checks = [
       ...(deployed ? storeChecks(target, api, deployed, lost) : [check("tls", () => tlsReport(target, api))]),
       ...clusterChecks(target, api, lost),
       check("alert", async () => (hasMonitoring(target) ? firingAlerts(await kubectlFor(target)) : joined([]))),
-      drift.then((parts) => ({ ...joined(parts), problems: [] })),
-    ]),
-  );
-  // Causes come before their effects: a manual change can explain missing pods, and missing pods can explain what the stores report.
-  problems.push(...joined((await drift).toReversed()).problems);
-  show(joined(reports));
+    ];
+    return Promise.all([Promise.all(checks), Promise.all(deployed ? driftChecks(target, api, deployed) : [])]);
+  });
+  show({
+    lines: joined([...reports, ...drift]).lines,
+    // Causes come before their effects: a manual change can explain missing pods, and missing pods can explain what the stores report.
+    problems: joined([...drift.toReversed(), ...reports]).problems,
+  });
   printStyled(summary(problems, process.stdout.isTTY ? process.stdout.columns : undefined));
   return hasFailure(problems) ? 1 : 0;
 }

@@ -2,6 +2,7 @@
 import type { V1Pod } from "@kubernetes/client-node";
 import type { ClusterApi, Sent } from "../../../components/cluster/api.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
+import { isPartOfDataLayer } from "../../../components/contract/names.ts";
 import { redis } from "../../../components/redis/endpoint.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { clientCommand } from "../connect/client.ts";
@@ -51,7 +52,7 @@ export async function clearTextClients(
   for (const { address, title } of uses.flat()) {
     const { metadata } = pods.find(({ status }) => status?.phase === "Running" && status.podIP === address) ?? {};
     // The step to `required` moves the layer's own pods.
-    if (metadata?.labels?.["app.kubernetes.io/part-of"] === "bana-data-layer") continue;
+    if (isPartOfDataLayer(metadata?.labels)) continue;
     const client = metadata ? `${metadata.namespace}/${metadata.name}` : address;
     stores.set(client, (stores.get(client) ?? new Set<string>()).add(title));
   }

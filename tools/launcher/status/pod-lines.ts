@@ -5,6 +5,7 @@ import {
   problemLine,
   type PodStatus,
 } from "../../../components/cluster/container-problems.ts";
+import { isPartOfDataLayer } from "../../../components/contract/names.ts";
 import type { NodeChoice } from "../../../components/placement/nodes.ts";
 import { type FailedProbe, latestProbeFailures } from "./failed-probes.ts";
 import { killedForMemory } from "./memory.ts";
@@ -60,7 +61,7 @@ export function podProblems(pods: readonly Pod[], keptJobs: readonly string[], k
   );
   const unready = pods.filter((pod) => !isFine(pod, keptJobs));
   // An application's pod is often unready only because a store's pod is.
-  const first = (unready.find(isOfLayer) ?? unready[0])?.metadata;
+  const first = (unready.find(({ metadata }) => isPartOfDataLayer(metadata.labels)) ?? unready[0])?.metadata;
   if (first === undefined) return warnings;
   const headline = unready.length === 1 ? "A pod is not ready" : `${unready.length} pods are not ready`;
   const details = [
@@ -71,8 +72,6 @@ export function podProblems(pods: readonly Pod[], keptJobs: readonly string[], k
   ];
   return [failure(headline, details, runbook.firstLook), ...warnings];
 }
-
-const isOfLayer = ({ metadata }: Pod): boolean => metadata.labels?.["app.kubernetes.io/part-of"] === "bana-data-layer";
 
 /** Leaves out the failed attempts of Jobs that then succeeded. */
 export function withoutRetried(pods: readonly Pod[]): Pod[] {

@@ -5,7 +5,6 @@ export const runbook = {
   postgresql: "docs/on-call.md#postgresql-is-down",
   refusedUpdates: "docs/on-call.md#a-table-refuses-updates",
   wal: "docs/on-call.md#postgresql-keeps-wal",
-  connections: "docs/on-call.md#too-many-connections",
   redis: "docs/on-call.md#redis-refuses-writes",
   kafka: "docs/on-call.md#kafka-without-a-majority",
   silentCapture: "docs/on-call.md#change-data-capture-is-silent",

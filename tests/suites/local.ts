@@ -119,7 +119,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-tls",
-    minutes: 29,
+    minutes: 26,
     stack: "local",
     startsEmpty: true,
     files: ["tls-steps"],
@@ -135,7 +135,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-clocks",
-    minutes: 12,
+    minutes: 13,
     stack: "local",
     startsEmpty: true,
     files: ["tls-renewal"],
@@ -177,7 +177,7 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "migrate",
-    minutes: 22,
+    minutes: 20,
     stack: "local",
     startsEmpty: true,
     files: ["upgrade", "hand-made"],

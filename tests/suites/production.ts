@@ -86,7 +86,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-search",
-    minutes: 29,
+    minutes: 25,
     stack: "local-production",
     files: production("search", "monitoring", "runbook"),
     covers: ["components/search", "components/monitoring", "tools/local/monitoring", "docs/on-call.md"],
@@ -174,7 +174,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-elastic",
-    minutes: 17,
+    minutes: 22,
     stack: "local-production",
     nodes: 5,
     startsEmpty: true,

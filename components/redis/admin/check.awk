@@ -58,17 +58,22 @@ END {
     if (!problems && on_machines >= 3) for (id in name) find_crowded_shard(id)
     if (!problems && moving) problem("slots are being moved between nodes. " FIX)
   }
-  cause["OOM"] = "its data has reached redis.maxmemory"
-  cause["MISCONF"] = "it cannot write to its volume"
-  cause["NOREPLICAS"] = "too few of its replicas are connected"
   for (i = 1; i <= count; i++) if (hosts[i] in refusal) {
     reply = refusal[hosts[i]]
-    problem(short(hosts[i]) " refuses writes with " reply ", because " cause[reply] ". See \"Redis refuses writes\" in docs/on-call.md")
+    master = short(hosts[i])
+    problem(master " refuses writes with " reply ", because " cause_and_fix(reply, master) ". See \"Redis refuses writes\" in docs/on-call.md")
   }
   exit (problems > 0)
 }
 
 function problem(text) { print text; problems++ }
+
+function cause_and_fix(reply, pod) {
+  if (reply == "OOM") return "its data has reached redis.maxmemory. Delete keys, or raise that setting and apply it: pulumi up"
+  if (reply == "MISCONF") return "it cannot write to its volume. See why: kubectl logs --namespace nx-broker " pod " --container redis --tail 20"
+  return "too few of its replicas are connected. Look for pods that are not ready: kubectl get pods --namespace nx-broker " \
+    "--selector app.kubernetes.io/name=redis --output wide"
+}
 
 # Says what is wrong with one node. A name that resolves to another address than the failing node's, or that belongs to
 # another node already, has a new node.

@@ -2,7 +2,7 @@ ConfigMap nx-broker/nx-redis:
   apiVersion: v1
   data:
     alive.sh: components/redis/node/alive.sh 41ee93519f03
-    check.awk: components/redis/admin/check.awk 4823a2322f4b
+    check.awk: components/redis/admin/check.awk dcb568200551
     check.sh: components/redis/admin/check.sh bd55d7bcb334
     cluster-init.sh: components/redis/job/cluster-init.sh 7958a2b17c0b
     cluster.sh: components/redis/plan/cluster.sh 0b11a0bc79a4

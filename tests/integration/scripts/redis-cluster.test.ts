@@ -190,13 +190,15 @@ describe("three masters, one of them with a replica", () => {
   });
 
   test.each([
-    ["OOM", "maxmemory", "1"],
-    ["NOREPLICAS", "min-replicas-to-write", "5"],
-  ])("the check names a master that refuses writes with %s", async (error, parameter, value) => {
-    const refusals = async () => (await nodes.script(1, "check.sh")).output.match(/^\S+ refuses writes with \w+/gm);
+    ["OOM", "maxmemory", "1", "pulumi up"],
+    ["NOREPLICAS", "min-replicas-to-write", "5", "kubectl get pods"],
+  ])("the check names a master that refuses writes with %s", async (error, parameter, value, command) => {
+    const refusals = async () => (await nodes.script(1, "check.sh")).output.match(/^\S+ refuses writes with .*/gm);
     const [, former = ""] = (await nodes.cli(2, "config", "get", parameter)).split("\n");
     await nodes.cli(2, "config", "set", parameter, value);
-    expect(await refusals()).toEqual([`nx-redis-2 refuses writes with ${error}`]);
+    expect(await refusals()).toEqual([
+      expect.stringMatching(`^nx-redis-2 refuses writes with ${error}, .*: ${command}`),
+    ]);
     await nodes.cli(2, "config", "set", parameter, former);
     expect(await refusals()).toBeNull();
   });

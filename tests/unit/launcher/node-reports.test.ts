@@ -150,3 +150,15 @@ describe("pods of a lost node", () => {
     expect(on("ba").correct(problem)).toBe(problem);
   });
 });
+
+test("advice for a pod that does not exist points to its StatefulSet", () => {
+  const pod = "--namespace nx-broker nx-kafka-2";
+  const problem = `no answer. See why: kubectl logs ${pod} --tail 9. If it hangs: kubectl delete pod ${pod}`;
+  const advice = (nodes: string) => new LostPods([a], pods("nx-kafka", nodes)).correct(problem);
+  expect(advice("aa")).toBe(
+    "no answer. The pod nx-kafka-2 does not exist. See why: kubectl describe statefulset --namespace nx-broker nx-kafka",
+  );
+  expect(advice("aaa")).toBe(problem);
+  // The pods could not be listed.
+  expect(advice("")).toBe(problem);
+});

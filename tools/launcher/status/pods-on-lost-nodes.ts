@@ -3,6 +3,9 @@ import type { ClusterApi } from "../../../components/cluster/api.ts";
 import { isLost, nameOf } from "../../../components/placement/nodes.ts";
 import { isFine, type Pod } from "./pod-lines.ts";
 
+const commandForServer =
+  /\bkubectl (?:logs|describe pod|delete pod) --namespace (\S+) (nx-(?:kafka|redis|typesense)-\d+)\b/;
+
 /** Keeps checks and advice away from the pods of lost nodes, where `exec`, `logs` and `delete` hang. */
 export class LostPods {
   readonly #pods: readonly Pod[];
@@ -46,15 +49,25 @@ export class LostPods {
     return chosen.metadata.name;
   }
 
-  /** A store's problem without the commands for pods that are lost or have no node: its check knows nothing of nodes. */
+  /** Replaces the commands for pods that are lost, have no node or do not exist. A store's check knows nothing of Kubernetes. */
   correct(problem: string): string {
     const away = [...this.#lost, ...this.#pods.filter(({ spec }) => spec?.nodeName === undefined)];
     const sentences = problem.split(". ").map((sentence, index) => {
       const words = /\bkubectl .*/.exec(sentence)?.[0].split(" ") ?? [];
       const pod = away.find(({ metadata }) => words.includes(metadata.name));
-      return pod && index > 0 ? whereIs(pod) : sentence;
+      if (index === 0) return sentence;
+      return pod ? whereIs(pod) : (this.#adviceForMissingPod(sentence) ?? sentence);
     });
     return [...new Set(sentences)].join(". ");
+  }
+
+  #adviceForMissingPod(sentence: string): string | undefined {
+    const [, namespace = "", name = ""] = commandForServer.exec(sentence) ?? [];
+    const listed = this.#pods.filter(({ metadata }) => metadata.namespace === namespace);
+    // An empty list can mean that the namespace could not be read.
+    if (listed.length === 0 || listed.some(({ metadata }) => metadata.name === name)) return undefined;
+    const statefulSet = name.replace(/-\d+$/, "");
+    return `The pod ${name} does not exist. See why: kubectl describe statefulset --namespace ${namespace} ${statefulSet}`;
   }
 }
 

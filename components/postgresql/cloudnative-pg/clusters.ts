@@ -30,3 +30,6 @@ export function plannedClusters({
 
 /** The operator's annotation of a `Cluster` that is stopped: `on`. It is also the type of the condition that says so. */
 export const hibernation = "cnpg.io/hibernation";
+
+export const isHibernated = (metadata?: { readonly annotations?: Readonly<Record<string, string>> }): boolean =>
+  metadata?.annotations?.[hibernation] === "on";

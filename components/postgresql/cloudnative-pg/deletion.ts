@@ -2,7 +2,7 @@ import { setCommand } from "../../settings/commands.ts";
 import type { Settings } from "../../settings/index.ts";
 import { Refusal } from "../../contract/messages.ts";
 import { isOfDataLayer } from "../../contract/names.ts";
-import { hibernation, plannedClusters } from "./clusters.ts";
+import { isHibernated, plannedClusters } from "./clusters.ts";
 import { mayHaveData, type LiveClusters } from "./state.ts";
 
 /** An update would delete a PostgreSQL cluster that no update has stopped before. Nothing was changed. */
@@ -23,7 +23,7 @@ export function checkDeletions(
     const isRetired = postgresql.retired[name] === "deleted";
     const isRemoved = protect && isOfDataLayer(metadata?.labels);
     if (planned.has(name) || !(isRetired || isRemoved)) continue;
-    if (metadata?.annotations?.[hibernation] === "on" || !mayHaveData(name, live)) continue;
+    if (isHibernated(metadata) || !mayHaveData(name, live)) continue;
     const setting = ["postgresql", "retired", name];
     const restore = isRetired ? "" : `Set postgresql.recovery.${name} again. `;
     throw new RefusedDeletion(

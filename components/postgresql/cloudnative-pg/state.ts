@@ -1,4 +1,4 @@
-import { hibernation, type PlannedCluster } from "./clusters.ts";
+import { hibernation, isHibernated, type PlannedCluster } from "./clusters.ts";
 
 /** The parts of a live `Cluster` that tell what the operator has done, and has left to do. */
 export interface ClusterState {
@@ -38,7 +38,7 @@ export const phases = {
 
 /** What the operator is still doing; undefined if all servers run as declared. */
 export function pendingWork({ metadata, spec, status }: ClusterState): string | undefined {
-  if (metadata?.annotations?.[hibernation] === "on") {
+  if (isHibernated(metadata)) {
     const stopped = status?.conditions?.find(({ type }) => type === hibernation);
     return stopped?.status === "True" ? undefined : (stopped?.message ?? "the operator has not begun to stop it");
   }
@@ -53,7 +53,7 @@ export function pendingWork({ metadata, spec, status }: ClusterState): string | 
 /** Whether the primary and all replicas but the lost ones are ready. The operator postpones restarts until they are back. */
 export function lacksOnly({ metadata, spec, status }: ClusterState, lost: readonly string[]): boolean {
   const { readyInstances = 0, currentPrimary = "", targetPrimary } = status ?? {};
-  if (lost.length === 0 || metadata?.annotations?.[hibernation] === "on") return false;
+  if (lost.length === 0 || isHibernated(metadata)) return false;
   return (
     currentPrimary === targetPrimary &&
     !lost.includes(currentPrimary) &&

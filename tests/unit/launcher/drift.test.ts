@@ -174,3 +174,16 @@ test("a PostgreSQL cluster of CloudNativePG has too few ready instances", async 
   expect(await unready(3)).toEqual([]);
   expect(await unready(2)).toEqual(["Cluster shop/web: 2 of 3 pods are ready"]);
 });
+
+test.each([
+  ["the stack", "on", []],
+  ["hand", "off", ["Cluster shop/web: 0 of 3 pods are ready"]],
+])("a PostgreSQL cluster that was stopped by %s", async (_, declared, problems) => {
+  const withHibernation = (value: string) => ({
+    apiVersion: "postgresql.cnpg.io/v1",
+    metadata: { ...metadata, annotations: { "cnpg.io/hibernation": value } },
+    spec: { instances: 3 },
+  });
+  const objects = declaredObjects(stateOf(resource("Cluster", withHibernation(declared))));
+  expect(await unreadyWorkloads(cluster(withHibernation("on")), objects)).toEqual(problems);
+});

@@ -2,16 +2,20 @@ import { expect, test } from "@jest/globals";
 import { operatedObjectReports } from "../../../tools/launcher/status/operated-objects.ts";
 import { clusterWith } from "../program/cluster.ts";
 
-/** A cluster with one object of a kind, in the namespace nx-broker. */
-const clusterOf = (kind: string, status: object | undefined) =>
-  Object.assign(clusterWith([]), {
+const postgresql = (name: string, hibernation = "off") => ({
+  metadata: { name, annotations: { "cnpg.io/hibernation": hibernation } },
+  spec: { plugins: [{ parameters: { serverName: name } }] },
+});
+
+/** The reports on a cluster that has one object of a kind, in the namespace nx-broker. */
+function reportsOf(kind: string, status?: object, clusters = [postgresql("nx-postgresql")]) {
+  const objects: Record<string, object[]> = { Cluster: clusters, [kind]: [{ metadata: { name: "one" }, status }] };
+  const api = Object.assign(clusterWith([]), {
     list: <Item>(asked: { kind: string }, namespace?: string) =>
-      Promise.resolve(
-        (asked.kind === kind && namespace === "nx-broker" ? [{ metadata: { name: "one" }, status }] : []) as Item[],
-      ),
+      Promise.resolve((namespace === "nx-broker" ? (objects[asked.kind] ?? []) : []) as Item[]),
   });
-const reportsOf = (kind: string, status?: object) =>
-  operatedObjectReports(clusterOf(kind, status), ["nx-persistent", "nx-broker"], "kubectl --context mine");
+  return operatedObjectReports(api, ["nx-persistent", "nx-broker"], "kubectl --context mine");
+}
 
 test.each([
   [
@@ -38,6 +42,17 @@ test("an ObjectStore is told while the last backup is a failed one", async () =>
   ]);
   const repeated = { ...window, lastSuccessfulBackupTime: "2026-12-03T03:00:00Z" };
   expect(await reportsOf("ObjectStore", { serverRecoveryWindow: { "nx-postgresql": repeated } })).toEqual([]);
+});
+
+test.each([
+  ["stopped", [postgresql("nx-postgresql", "on")]],
+  ["deleted", []],
+])("the failed backup of a %s cluster is not reported", async (_, retired) => {
+  const failed = { lastFailedBackupTime: "2026-12-02T03:00:00Z" };
+  const status = { serverRecoveryWindow: { "nx-postgresql": failed, "nx-postgresql-b": failed } };
+  expect(await reportsOf("ObjectStore", status, [...retired, postgresql("nx-postgresql-b")])).toEqual([
+    expect.stringContaining("the last backup of nx-postgresql-b failed"),
+  ]);
 });
 
 test("what is ready, or new, is not told", async () => {

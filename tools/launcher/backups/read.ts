@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { ClusterApi } from "../../../components/cluster/api.ts";
 import { psql } from "../../../components/contract/psql.ts";
-import { hibernation } from "../../../components/postgresql/cloudnative-pg/clusters.ts";
+import { isHibernated } from "../../../components/postgresql/cloudnative-pg/clusters.ts";
 import { namespace } from "../../../components/postgresql/cloudnative-pg/names.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
@@ -35,7 +35,7 @@ export async function readPostgresqlBackups(cluster: ClusterApi, kubectl: Kubect
     cluster.list<BackupObject>(kinds.backups, namespace),
     cluster.list<ObjectStoreObject>(kinds.stores, namespace),
   ]);
-  const running = clusters.filter(({ metadata }) => metadata.annotations?.[hibernation] !== "on");
+  const running = clusters.filter(({ metadata }) => !isHibernated(metadata));
   const answers = running.map(async ({ metadata, status }) => {
     const primary = status?.currentPrimary;
     return [metadata.name, primary === undefined ? "it has no primary" : await readArchiver(kubectl, primary)] as const;

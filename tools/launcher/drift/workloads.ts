@@ -1,6 +1,7 @@
 /** Workloads that do not have the pods that the stack declares. */
 import type { ClusterApi, LiveObject, ObjectReference } from "../../../components/cluster/api.ts";
 import { readRefusedPods } from "../../../components/cluster/refused-pods.ts";
+import { isHibernated } from "../../../components/postgresql/cloudnative-pg/clusters.ts";
 import type { Declared } from "./declared.ts";
 import { nameOf } from "./drift.ts";
 
@@ -17,7 +18,10 @@ const isPostgresqlCluster = ({ apiVersion, kind }: ObjectReference): boolean =>
 
 /** One line for each workload with too few ready pods: "StatefulSet nx-broker/nx-redis: 2 of 3 pods are ready". */
 export async function unreadyWorkloads(api: ClusterApi, declared: readonly Declared[]): Promise<readonly string[]> {
-  const workloads = declared.filter((each) => kinds.includes(each.kind) || isPostgresqlCluster(each));
+  // A retired cluster keeps its number of instances, although the stack has stopped its pods.
+  const workloads = declared.filter((each) =>
+    isPostgresqlCluster(each) ? !isHibernated(each.recorded.metadata) : kinds.includes(each.kind),
+  );
   const lines = await Promise.all(
     workloads.map(async (each) => {
       const live = await api.read(each);

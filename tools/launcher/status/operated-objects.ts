@@ -1,5 +1,7 @@
 /** What operators say about the objects that they run: Strimzi, cert-manager, and the Barman Cloud plugin. */
 import type { ClusterApi } from "../../../components/cluster/api.ts";
+import { isHibernated } from "../../../components/postgresql/cloudnative-pg/clusters.ts";
+import type { ClusterObject } from "../backups/objects.ts";
 
 interface OperatedObject {
   readonly metadata: { readonly name: string };
@@ -36,17 +38,31 @@ export async function operatedObjectReports(
   const lines = kinds.flatMap((each) =>
     namespaces.map(async (namespace) => {
       const objects = await api.list<OperatedObject>(each, namespace);
+      const hasBackups = objects.some(({ status }) => status?.serverRecoveryWindow);
+      const servers = hasBackups ? await runningServers(api, namespace) : [];
       return objects.flatMap((object) => {
         const { name } = object.metadata;
         const describe = `${kubectl} describe ${each.kind.toLowerCase()} --namespace ${namespace} ${name}`;
-        return problemsOf(object).map((problem) => `${each.kind} ${namespace}/${name}: ${problem}. See: ${describe}`);
+        return problemsOf(object, servers).map(
+          (problem) => `${each.kind} ${namespace}/${name}: ${problem}. See: ${describe}`,
+        );
       });
     }),
   );
   return (await Promise.all(lines)).flat();
 }
 
-function problemsOf({ status = {} }: OperatedObject): string[] {
+/** The plugin never forgets a server. But a retired cluster cannot repeat a failed backup, so only running clusters count. */
+async function runningServers(api: ClusterApi, namespace: string): Promise<string[]> {
+  const clusters = await api.list<ClusterObject>({ apiVersion: "postgresql.cnpg.io/v1", kind: "Cluster" }, namespace);
+  return clusters
+    .filter(({ metadata }) => !isHibernated(metadata))
+    .flatMap(({ metadata, spec }) =>
+      (spec.plugins ?? []).map(({ parameters }) => parameters?.serverName ?? metadata.name),
+    );
+}
+
+function problemsOf({ status = {} }: OperatedObject, servers: readonly string[]): string[] {
   const { conditions = [], serverRecoveryWindow = {} } = status;
   const unready = conditions.filter(
     ({ type, status }) => (type === "Ready" && status === "False") || (type === "NotReady" && status === "True"),
@@ -54,7 +70,7 @@ function problemsOf({ status = {} }: OperatedObject): string[] {
   const failed = Object.entries(serverRecoveryWindow).flatMap(([server, window]) => {
     const { lastFailedBackupTime = "", lastSuccessfulBackupTime = "" } = window;
     const isLast = Date.parse(lastFailedBackupTime) > (Date.parse(lastSuccessfulBackupTime) || 0);
-    return isLast ? [`the last backup of ${server} failed at ${lastFailedBackupTime}`] : [];
+    return isLast && servers.includes(server) ? [`the last backup of ${server} failed at ${lastFailedBackupTime}`] : [];
   });
   const reasons = unready.map(({ reason, message }) =>
     ["not ready", reason, message].filter((part) => part !== undefined && part !== "").join(": "),

@@ -93,7 +93,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-freshness",
-    minutes: 39,
+    minutes: 34,
     stack: "local-production",
     startsEmpty: true,
     files: production("last-release", "stalled-flow"),

@@ -53,6 +53,9 @@ beforeAll(async () => {
   await Promise.all([startClients(client), startApplication(), eventually(isWhole, { timeout: 180 })]);
   await configure("clients.auditor.postgresql.read[0]", "public");
   await configure("pgbouncer.maxDatabaseConnections", "21");
+  // A scheduled Job would add objects and volumes between the two lists that are compared.
+  for (const schedule of ["postgresql.backup.drill", "redis.backup.schedule", "typesense.backup.schedule"])
+    await configure(schedule, `0 ${(new Date().getUTCHours() + 12) % 24} * * *`);
   await declareShop();
   await runExample();
   objectsBefore = await objects();

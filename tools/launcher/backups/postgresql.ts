@@ -1,6 +1,6 @@
 /** What is known about the backups of PostgreSQL, as a report. Without I/O. */
 import { barmanPlugin, limitAnnotations } from "../../../components/postgresql/cloudnative-pg/backup-store.ts";
-import { hibernation } from "../../../components/postgresql/cloudnative-pg/clusters.ts";
+import { isHibernated } from "../../../components/postgresql/cloudnative-pg/clusters.ts";
 import { namespace } from "../../../components/postgresql/cloudnative-pg/names.ts";
 import { duration, seconds } from "./duration.ts";
 import type { Archiver, BackupObject, ClusterObject, ObjectStoreObject, PostgresqlBackups } from "./objects.ts";
@@ -95,8 +95,8 @@ interface Server {
 
 function liveServer(known: PostgresqlBackups, context: Server): ServerReport {
   const { store, cluster, server, now } = context;
-  const { name, annotations } = cluster.metadata;
-  const isStopped = annotations?.[hibernation] === "on";
+  const { name } = cluster.metadata;
+  const isStopped = isHibernated(cluster.metadata);
   const archiver = known.archivers[name];
   const backups = known.backups
     .filter(({ spec }) => spec.cluster.name === name)

@@ -1,4 +1,3 @@
-import { isHibernated } from "../postgresql/cloudnative-pg/clusters.ts";
 import type { ResourceSettings } from "../settings/index.ts";
 import { amountOf } from "./amounts.ts";
 import { podAmounts, type Container, type PodSpec } from "./pod-amounts.ts";
@@ -25,6 +24,9 @@ interface ObjectStoreSpec {
   readonly instanceSidecarConfiguration: { readonly resources: ResourceSettings };
 }
 
+/** `on` if a `Cluster` is stopped. */
+const hibernation = "cnpg.io/hibernation";
+
 /** The sidecars that the Barman Cloud plugin adds to the servers' pods. */
 function sidecars({ plugins = [] }: ClusterSpec, resources: readonly PlannedResource[]): readonly Container[] {
   const stores = plugins.map(({ parameters }) => parameters.barmanObjectName);
@@ -45,7 +47,7 @@ export function clusterWorkload(resource: PlannedResource, resources: readonly P
     name,
     namespace,
     nodeSelector: affinity.nodeSelector ?? {},
-    pods: isHibernated({ annotations }) ? 0 : instances,
+    pods: annotations?.[hibernation] === "on" ? 0 : instances,
     pod: podAmounts({ initContainers: sidecars(spec, resources), containers: [{ resources: spec.resources }] }),
     ends: false,
     surge: 0,

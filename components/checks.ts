@@ -1,14 +1,14 @@
 import * as pulumi from "@pulumi/pulumi";
-import { openClusterApi, type ClusterApi } from "./cluster/api.ts";
+import { openClusterApi, type ClusterApi } from "./kubernetes/client/api.ts";
 import { log, Refusal } from "./contract/messages.ts";
-import { skipWaitForKafka } from "./kafka/strimzi/lost-pods.ts";
+import { skipWaitForKafka } from "./stores/kafka/strimzi/lost-pods.ts";
 import { OwnershipMark } from "./ownership/mark.ts";
 import { Ownership } from "./ownership/ownership.ts";
 import { inheritsProvider, namesProvider } from "./ownership/provider.ts";
-import { placementRules } from "./placement/rules.ts";
+import { placementRules } from "./layer/placement/rules.ts";
 import { PlanCheck } from "./preflight/plan-check.ts";
 import type { DataLayerArgs } from "./prepare.ts";
-import { courseOfUpdate } from "./update/course.ts";
+import { courseOfUpdate } from "./kubernetes/update/course.ts";
 
 /** The engines that have a layer. With Pulumi's Automation API, one process runs several programs. */
 const engines = new WeakSet<object>();

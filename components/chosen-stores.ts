@@ -2,17 +2,17 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Namespace } from "./contract/names.ts";
 import type { KafkaStore, PostgresqlStore } from "./contract/stores.ts";
-import { connector } from "./debezium/pods.ts";
-import { Kafka } from "./kafka/statefulset/kafka.ts";
-import { StrimziKafka } from "./kafka/strimzi/kafka.ts";
-import { ImplementationMarker } from "./kubernetes/implementation-marker.ts";
-import type { Network } from "./network/network.ts";
-import { usesCloudNativePg, usesStrimzi } from "./operators/installed.ts";
-import type { Operators } from "./operators/operators.ts";
-import { PostgresqlOnCloudNativePg } from "./postgresql/cloudnative-pg/postgresql.ts";
-import { Postgresql } from "./postgresql/statefulset/postgresql.ts";
+import { connector } from "./stores/debezium/pods.ts";
+import { Kafka } from "./stores/kafka/statefulset/kafka.ts";
+import { StrimziKafka } from "./stores/kafka/strimzi/kafka.ts";
+import { ImplementationMarker } from "./kubernetes/objects/implementation-marker.ts";
+import type { Network } from "./layer/network/network.ts";
+import { usesCloudNativePg, usesStrimzi } from "./layer/operators/installed.ts";
+import type { Operators } from "./layer/operators/operators.ts";
+import { PostgresqlOnCloudNativePg } from "./stores/postgresql/cloudnative-pg/postgresql.ts";
+import { Postgresql } from "./stores/postgresql/statefulset/postgresql.ts";
 import type { DataLayerArgs } from "./prepare.ts";
-import type { StoreContext } from "./store/context.ts";
+import type { StoreContext } from "./stores/common/context.ts";
 
 export interface ChosenStoreArgs extends StoreContext {
   readonly network: Network;

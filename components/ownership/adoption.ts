@@ -1,6 +1,6 @@
 /** Keeps the passwords and IDs of a data layer that a new state takes over. */
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterApi } from "../cluster/api.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
 import { adoptedKey } from "../contract/adopted.ts";
 import type { HandMade } from "./hand-made/facts.ts";
 import { findPasswords, usedPassword } from "./passwords.ts";

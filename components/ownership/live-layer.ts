@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { statusOf, type ClusterApi, type LiveObject, type ObjectReference } from "../cluster/api.ts";
+import { statusOf, type ClusterApi, type LiveObject, type ObjectReference } from "../kubernetes/client/api.ts";
 import { isOfDataLayer } from "../contract/names.ts";
 import { readFormer, type Former } from "./adoption.ts";
 import type { Expected } from "./hand-made/read.ts";

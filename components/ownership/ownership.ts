@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { openClusterApi, type ClusterApi, type ObjectReference } from "../cluster/api.ts";
+import { openClusterApi, type ClusterApi, type ObjectReference } from "../kubernetes/client/api.ts";
 import { Gate } from "../workarounds/gate.ts";
 import { applyAlways, whenRegistered } from "../workarounds/sdk.ts";
 import { keepValues } from "./adoption.ts";

@@ -1,4 +1,4 @@
-import type { ClusterApi } from "../cluster/api.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
 import { captureUser, namespaces, searchUser, type Namespace } from "../contract/names.ts";
 import { ofAllStores, type ByStore } from "../settings/store-names.ts";
 

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterApi, LiveObject, ObjectReference } from "../cluster/api.ts";
-import { releaseFields } from "../update/former-managers.ts";
-import { writeTo } from "../update/writes.ts";
+import type { ClusterApi, LiveObject, ObjectReference } from "../kubernetes/client/api.ts";
+import { releaseFields } from "../kubernetes/update/former-managers.ts";
+import { writeTo } from "../kubernetes/update/writes.ts";
 import { withoutDryRun } from "../workarounds/sdk.ts";
 import { stepFor } from "./takeover-plan.ts";
 

@@ -1,5 +1,5 @@
-import { sizeOf } from "../kubernetes/requested-size.ts";
-import { settingOfClaim, shrinks } from "../kubernetes/volume-sizes.ts";
+import { sizeOf } from "../kubernetes/objects/requested-size.ts";
+import { settingOfClaim, shrinks } from "../kubernetes/objects/volume-sizes.ts";
 import { setCommand } from "../settings/commands.ts";
 import type { Succession } from "./takeover-plan.ts";
 

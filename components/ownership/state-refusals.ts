@@ -1,4 +1,4 @@
-import type { LiveObject } from "../cluster/api.ts";
+import type { LiveObject } from "../kubernetes/client/api.ts";
 import { setCommand } from "../settings/commands.ts";
 import { isOfDataLayer } from "../contract/names.ts";
 

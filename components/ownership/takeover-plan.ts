@@ -1,5 +1,5 @@
 /** What a takeover does with an object that exists. */
-import type { LiveObject, ObjectReference } from "../cluster/api.ts";
+import type { LiveObject, ObjectReference } from "../kubernetes/client/api.ts";
 import { isOfDataLayer } from "../contract/names.ts";
 
 /** An object that exists, and the one of a new state that takes its place. */

@@ -1,6 +1,6 @@
 /** What a takeover does before the first and after the last object of the new state. */
 import * as pulumi from "@pulumi/pulumi";
-import { withLabels, type ClusterApi, type LiveObject } from "../cluster/api.ts";
+import { withLabels, type ClusterApi, type LiveObject } from "../kubernetes/client/api.ts";
 import { nullsInEvents } from "../contract/events.ts";
 import { log } from "../contract/messages.ts";
 import { psql } from "../contract/psql.ts";

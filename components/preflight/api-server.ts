@@ -3,10 +3,10 @@ import type { V1ConfigMap, V1NetworkPolicy } from "@kubernetes/client-node";
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import { apiServerDefaults as defaults } from "../settings/cluster.ts";
-import { kindOf, type PlannedResource } from "../capacity/workload.ts";
-import { error, refused, warning, type Finding } from "../cluster/finding.ts";
-import type { ClusterApi } from "../cluster/api.ts";
-import { usesCloudNativePg, usesStrimzi } from "../operators/installed.ts";
+import { kindOf, type PlannedResource } from "../layer/capacity/workload.ts";
+import { error, refused, warning, type Finding } from "../kubernetes/client/finding.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
+import { usesCloudNativePg, usesStrimzi } from "../layer/operators/installed.ts";
 import { anyMayExist } from "./live.ts";
 
 interface EndpointSlice {

@@ -1,7 +1,7 @@
 import type { Settings } from "../settings/index.ts";
-import type { PlannedResource } from "../capacity/workload.ts";
-import type { Finding } from "../cluster/finding.ts";
-import type { ClusterApi } from "../cluster/api.ts";
+import type { PlannedResource } from "../layer/capacity/workload.ts";
+import type { Finding } from "../kubernetes/client/finding.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
 
 /** Compares a cluster with the settings and the resources that they make. */
 export type Check = (

@@ -1,5 +1,5 @@
-import { warning } from "../cluster/finding.ts";
-import { backendToStatefulSets } from "../network/statefulset-flows.ts";
+import { warning } from "../kubernetes/client/finding.ts";
+import { backendToStatefulSets } from "../layer/network/statefulset-flows.ts";
 import type { Check } from "./check.ts";
 
 const text =

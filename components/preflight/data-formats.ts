@@ -1,7 +1,7 @@
 /** New images that cannot read a store's data as it is. PostgreSQL has a check of its own. */
 import type { Settings } from "../settings/index.ts";
-import type { ClusterApi } from "../cluster/api.ts";
-import { refused, warning, type Finding } from "../cluster/finding.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
+import { refused, warning, type Finding } from "../kubernetes/client/finding.ts";
 import { liveStatefulSet, rolledOutImage } from "./live.ts";
 
 /** `redis:7-alpine` of `registry.example.com:5000/library/redis:7-alpine@sha256:…` */

@@ -1,9 +1,9 @@
 import type { V1EndpointSlice } from "@kubernetes/client-node";
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
-import { refused, warning, type Finding } from "../cluster/finding.ts";
-import type { ClusterApi, List } from "../cluster/api.ts";
-import { namespaceOf, policiesInForce } from "../cluster/policies-in-force.ts";
+import { refused, warning, type Finding } from "../kubernetes/client/finding.ts";
+import type { ClusterApi, List } from "../kubernetes/client/api.ts";
+import { namespaceOf, policiesInForce } from "../kubernetes/client/policies-in-force.ts";
 
 interface DaemonSet {
   readonly spec: {

@@ -1,6 +1,6 @@
-import { ClusterAccessError } from "../cluster/access-error.ts";
+import { ClusterAccessError } from "../kubernetes/client/access-error.ts";
 import { Refusal } from "../contract/messages.ts";
-import { ManifestError } from "../operators/manifest.ts";
+import { ManifestError } from "../layer/operators/manifest.ts";
 import { InvalidSettings } from "../settings/index.ts";
 
 /** Errors whose message says what to do. Pulumi would print a stack in addition to it. */

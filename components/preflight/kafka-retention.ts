@@ -1,8 +1,8 @@
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import { parseQuantity } from "../settings/quantity.ts";
-import type { ClusterApi } from "../cluster/api.ts";
-import { warning, type Finding } from "../cluster/finding.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
+import { warning, type Finding } from "../kubernetes/client/finding.ts";
 import { partitionLimit } from "../contract/retention.ts";
 
 const GIB = 2 ** 30;

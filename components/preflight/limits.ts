@@ -1,12 +1,12 @@
 /** LimitRanges and ResourceQuotas that refuse pods: Kubernetes tells only the controllers that make them. */
 import type { Settings } from "../settings/index.ts";
-import { amountOf, bytes, cores, type Amounts } from "../capacity/amounts.ts";
-import { added, sumOf } from "../capacity/sums.ts";
-import { isDrill, kindOf, metadataOf, type PlannedResource, type Workload } from "../capacity/workload.ts";
-import { workloadsOf } from "../capacity/workloads.ts";
-import { error, warning, type Finding } from "../cluster/finding.ts";
-import type { ClusterApi } from "../cluster/api.ts";
-import { podMakers } from "../kubernetes/pod-makers.ts";
+import { amountOf, bytes, cores, type Amounts } from "../layer/capacity/amounts.ts";
+import { added, sumOf } from "../layer/capacity/sums.ts";
+import { isDrill, kindOf, metadataOf, type PlannedResource, type Workload } from "../layer/capacity/workload.ts";
+import { workloadsOf } from "../layer/capacity/workloads.ts";
+import { error, warning, type Finding } from "../kubernetes/client/finding.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
+import { podMakers } from "../kubernetes/objects/pod-makers.ts";
 import { anyMayExist } from "./live.ts";
 
 type Quantities = Readonly<Record<string, string | number | undefined>>;

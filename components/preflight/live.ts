@@ -1,6 +1,6 @@
 import type { V1PodSpec, V1StatefulSet } from "@kubernetes/client-node";
-import type { Answer, ClusterApi, Sent } from "../cluster/api.ts";
-import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
+import type { Answer, ClusterApi, Sent } from "../kubernetes/client/api.ts";
+import { kindOf, metadataOf, type PlannedResource } from "../layer/capacity/workload.ts";
 
 /** The object of a planned resource as it is in the cluster. */
 export function liveObject(cluster: ClusterApi, resource: PlannedResource): Promise<Answer<object>> {

@@ -1,9 +1,9 @@
 import { setCommand } from "../settings/commands.ts";
 import { monitoringInUse, type Settings } from "../settings/index.ts";
-import { errorUnless, refused, warning, type Finding } from "../cluster/finding.ts";
-import type { ClusterApi } from "../cluster/api.ts";
-import { operatorKinds } from "../monitoring/discovery.ts";
-import { admittedTo } from "../cluster/policies-in-force.ts";
+import { errorUnless, refused, warning, type Finding } from "../kubernetes/client/finding.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
+import { operatorKinds } from "../layer/monitoring/discovery.ts";
+import { admittedTo } from "../kubernetes/client/policies-in-force.ts";
 
 /** Whether the policies in force let a Prometheus read the metrics, from a namespace that exists. */
 async function isRead(cluster: ClusterApi): Promise<boolean> {

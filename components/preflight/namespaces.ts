@@ -1,7 +1,7 @@
 import { setCommand, removeCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
-import type { ClusterApi, LiveObject } from "../cluster/api.ts";
-import { error, errorUnless, refused, warning, type Finding } from "../cluster/finding.ts";
+import type { ClusterApi, LiveObject } from "../kubernetes/client/api.ts";
+import { error, errorUnless, refused, warning, type Finding } from "../kubernetes/client/finding.ts";
 import { isOfDataLayer, namespaces } from "../contract/names.ts";
 import { podSpecInForce } from "./live.ts";
 

@@ -1,13 +1,13 @@
 import type { V1Node as Node, V1Taint } from "@kubernetes/client-node";
 import { setCommand } from "../settings/commands.ts";
 import type { NodePool, Settings } from "../settings/index.ts";
-import { kindOf, type PlannedResource } from "../capacity/workload.ts";
-import { workloadsOf } from "../capacity/workloads.ts";
-import { error, warning, type Finding } from "../cluster/finding.ts";
-import type { ClusterApi, List } from "../cluster/api.ts";
-import { selects } from "../cluster/node-selection.ts";
-import { usesCloudNativePg } from "../operators/installed.ts";
-import { blockingTaints, nameOf, nodesOf } from "../placement/nodes.ts";
+import { kindOf, type PlannedResource } from "../layer/capacity/workload.ts";
+import { workloadsOf } from "../layer/capacity/workloads.ts";
+import { error, warning, type Finding } from "../kubernetes/client/finding.ts";
+import type { ClusterApi, List } from "../kubernetes/client/api.ts";
+import { selects } from "../kubernetes/client/node-selection.ts";
+import { usesCloudNativePg } from "../layer/operators/installed.ts";
+import { blockingTaints, nameOf, nodesOf } from "../layer/placement/nodes.ts";
 import { podSpecInForce } from "./live.ts";
 
 /**

@@ -1,8 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../settings/index.ts";
-import { checkCapacity } from "../capacity/capacity-check.ts";
-import type { PlannedResource } from "../capacity/workload.ts";
-import type { ClusterApi } from "../cluster/api.ts";
+import { checkCapacity } from "../layer/capacity/capacity-check.ts";
+import type { PlannedResource } from "../layer/capacity/workload.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
 import { Gate } from "../workarounds/gate.ts";
 import { throwWithoutStack } from "./explained.ts";
 import { checkCluster } from "./preflight.ts";

@@ -2,9 +2,9 @@
 import { isIPv6 } from "node:net";
 import type { V1ClusterRoleBinding, V1Service } from "@kubernetes/client-node";
 import type { Settings } from "../settings/index.ts";
-import { kindOf, type PlannedResource } from "../capacity/workload.ts";
-import type { ClusterApi } from "../cluster/api.ts";
-import { refused, warning, type Finding } from "../cluster/finding.ts";
+import { kindOf, type PlannedResource } from "../layer/capacity/workload.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
+import { refused, warning, type Finding } from "../kubernetes/client/finding.ts";
 import { anyMayExist } from "./live.ts";
 
 /** OpenShift gives each namespace a range of user IDs, and refuses pods with others. */

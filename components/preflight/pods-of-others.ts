@@ -1,7 +1,7 @@
 /** The first update closes and restricts six namespaces, which may already have an ingress controller or applications. */
 import type { V1NetworkPolicy, V1Pod, V1PodSpec } from "@kubernetes/client-node";
-import type { ClusterApi, LiveObject } from "../cluster/api.ts";
-import { warning, type Finding } from "../cluster/finding.ts";
+import type { ClusterApi, LiveObject } from "../kubernetes/client/api.ts";
+import { warning, type Finding } from "../kubernetes/client/finding.ts";
 import { isPartOfDataLayer, namespaces } from "../contract/names.ts";
 import { selects } from "../ownership/hand-made/comparison/selector.ts";
 import type { Settings } from "../settings/index.ts";

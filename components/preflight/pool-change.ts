@@ -1,7 +1,7 @@
 import type { V1Node, V1PersistentVolume } from "@kubernetes/client-node";
 import { isDeepStrictEqual } from "node:util";
-import { refused, warning } from "../cluster/finding.ts";
-import { allows, selects } from "../cluster/node-selection.ts";
+import { refused, warning } from "../kubernetes/client/finding.ts";
+import { allows, selects } from "../kubernetes/client/node-selection.ts";
 import type { Check } from "./check.ts";
 import { podSpecInForce } from "./live.ts";
 

@@ -1,8 +1,8 @@
 /** Warns when PgBouncer's version changes what happens to the `search_path` that a client sends when it connects. */
 import type { V1ConfigMap } from "@kubernetes/client-node";
-import { kindOf, type PlannedResource } from "../capacity/workload.ts";
-import type { ClusterApi, Sent } from "../cluster/api.ts";
-import { warning } from "../cluster/finding.ts";
+import { kindOf, type PlannedResource } from "../layer/capacity/workload.ts";
+import type { ClusterApi, Sent } from "../kubernetes/client/api.ts";
+import { warning } from "../kubernetes/client/finding.ts";
 import { setCommand } from "../settings/commands.ts";
 import { mustIgnoreSearchPath, pgbouncerVersion } from "../settings/pgbouncer-version.ts";
 import type { Check } from "./check.ts";

@@ -1,10 +1,10 @@
 import type { V1StatefulSet } from "@kubernetes/client-node";
 import type { Settings } from "../settings/index.ts";
 import { setCommand } from "../settings/commands.ts";
-import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
-import { refused, warning, type Finding } from "../cluster/finding.ts";
-import type { ClusterApi, Sent } from "../cluster/api.ts";
-import { usesCloudNativePg } from "../operators/installed.ts";
+import { kindOf, metadataOf, type PlannedResource } from "../layer/capacity/workload.ts";
+import { refused, warning, type Finding } from "../kubernetes/client/finding.ts";
+import type { ClusterApi, Sent } from "../kubernetes/client/api.ts";
+import { usesCloudNativePg } from "../layer/operators/installed.ts";
 import { liveObject, rolledOutImage } from "./live.ts";
 
 /** The major version that this program is made for. */

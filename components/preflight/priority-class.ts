@@ -1,6 +1,6 @@
 import type { Settings } from "../settings/index.ts";
-import { errorUnless, type Finding } from "../cluster/finding.ts";
-import type { ClusterApi } from "../cluster/api.ts";
+import { errorUnless, type Finding } from "../kubernetes/client/finding.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
 import { podSpecInForce } from "./live.ts";
 
 /** Whether the PriorityClass exists: without it, no pod is created. */

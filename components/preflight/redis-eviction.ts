@@ -1,6 +1,6 @@
 import type { Settings } from "../settings/index.ts";
-import type { ClusterApi } from "../cluster/api.ts";
-import { warning, type Finding } from "../cluster/finding.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
+import { warning, type Finding } from "../kubernetes/client/finding.ts";
 
 const text =
   "redis.config.maxmemory-policy: a full node evicts any key that has a time to live, also the locks of BullMQ's running jobs, " +

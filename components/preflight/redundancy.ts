@@ -1,16 +1,16 @@
 /** Whether a stack with failover has the nodes and zones that its failover needs. */
 import type { V1Node, V1PersistentVolume } from "@kubernetes/client-node";
-import { bytes, cores, highest, none, total } from "../capacity/amounts.ts";
-import { poolsOf } from "../capacity/pools.ts";
-import { sumOf } from "../capacity/sums.ts";
-import type { PlannedResource } from "../capacity/workload.ts";
-import { workloadsOf } from "../capacity/workloads.ts";
-import type { ClusterApi } from "../cluster/api.ts";
-import { warning } from "../cluster/finding.ts";
-import { allows } from "../cluster/node-selection.ts";
-import { usesCloudNativePg } from "../operators/installed.ts";
-import { nodesOf, zoneOf } from "../placement/nodes.ts";
-import { replicatedStores } from "../placement/stores.ts";
+import { bytes, cores, highest, none, total } from "../layer/capacity/amounts.ts";
+import { poolsOf } from "../layer/capacity/pools.ts";
+import { sumOf } from "../layer/capacity/sums.ts";
+import type { PlannedResource } from "../layer/capacity/workload.ts";
+import { workloadsOf } from "../layer/capacity/workloads.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
+import { warning } from "../kubernetes/client/finding.ts";
+import { allows } from "../kubernetes/client/node-selection.ts";
+import { usesCloudNativePg } from "../layer/operators/installed.ts";
+import { nodesOf, zoneOf } from "../layer/placement/nodes.ts";
+import { replicatedStores } from "../layer/placement/stores.ts";
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import type { Check } from "./check.ts";

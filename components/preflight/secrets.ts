@@ -1,10 +1,10 @@
 import { backupStore, storeInUse, type Settings } from "../settings/index.ts";
-import { kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
-import { errorUnless, type Finding } from "../cluster/finding.ts";
-import type { ClusterApi } from "../cluster/api.ts";
+import { kindOf, metadataOf, type PlannedResource } from "../layer/capacity/workload.ts";
+import { errorUnless, type Finding } from "../kubernetes/client/finding.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
 import type { Namespace } from "../contract/names.ts";
-import { podMakers } from "../kubernetes/pod-makers.ts";
-import { caKey, loginKeys } from "../object-store/secret-keys.ts";
+import { podMakers } from "../kubernetes/objects/pod-makers.ts";
+import { caKey, loginKeys } from "../stores/common/object-store/secret-keys.ts";
 import { anyMayExist, podSpecInForce } from "./live.ts";
 
 /** A Secret that the settings name, and this program does not create. */

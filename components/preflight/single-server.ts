@@ -1,8 +1,8 @@
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
-import { warning, type Finding } from "../cluster/finding.ts";
-import type { ClusterApi } from "../cluster/api.ts";
-import { usesCloudNativePg } from "../operators/installed.ts";
+import { warning, type Finding } from "../kubernetes/client/finding.ts";
+import type { ClusterApi } from "../kubernetes/client/api.ts";
+import { usesCloudNativePg } from "../layer/operators/installed.ts";
 
 /** One server saves money, and costs more than it seems to. */
 export const checkSingleServer = (_: ClusterApi, settings: Settings): Promise<readonly Finding[]> =>

@@ -1,10 +1,10 @@
 import { setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
 import { parseQuantity } from "../settings/quantity.ts";
-import { isDrill, kindOf, metadataOf, type PlannedResource } from "../capacity/workload.ts";
-import { error, refused, warning, type Finding } from "../cluster/finding.ts";
-import type { ClusterApi, List } from "../cluster/api.ts";
-import { sizeOf } from "../kubernetes/requested-size.ts";
+import { isDrill, kindOf, metadataOf, type PlannedResource } from "../layer/capacity/workload.ts";
+import { error, refused, warning, type Finding } from "../kubernetes/client/finding.ts";
+import type { ClusterApi, List } from "../kubernetes/client/api.ts";
+import { sizeOf } from "../kubernetes/objects/requested-size.ts";
 import { liveObject } from "./live.ts";
 
 export interface StorageClass {

@@ -1,6 +1,6 @@
 /** Baselines of the data layer's own manifests, into which the tests put violations. */
 import fc from "fast-check";
-import { planOf } from "../../tests/unit/golden/plan.ts";
+import { planOf } from "../../tests/support/golden/plan.ts";
 import type { Resource } from "../kubernetes/objects.ts";
 import { adopted, blocking } from "./adopting.ts";
 import { resource, type Json } from "./support.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { planOf } from "../../tests/unit/golden/plan.ts";
+import { planOf } from "../../tests/support/golden/plan.ts";
 import { RunningPack } from "./engine.ts";
 import type { Json } from "./support.ts";
 

@@ -1,4 +1,4 @@
-import type { Alert } from "../../components/monitoring/alerts/alert.ts";
+import type { Alert } from "../../components/layer/monitoring/alerts/alert.ts";
 import type { Case, Values } from "./case.ts";
 
 /** Samples a minute. */

@@ -1,6 +1,6 @@
 import { readSettings } from "../../components/settings/index.ts";
 import type { Settings } from "../../components/settings/index.ts";
-import { configurationOf, withManifests } from "../unit/golden/plan.ts";
+import { configurationOf, withManifests } from "../support/golden/plan.ts";
 
 /** What a stack of the tests has beside the settings of staging or production. */
 const stacks = {

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { stringify } from "yaml";
-import { alertsOf, rulesOf } from "../../components/monitoring/alerts/rules.ts";
+import { alertsOf, rulesOf } from "../../components/layer/monitoring/alerts/rules.ts";
 import { dashboard, type DashboardName, panels } from "../../tools/pages/dashboards.ts";
 import { cases } from "./cases.ts";
 import { ruleTests } from "./rule-tests.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
-import { capture } from "../../components/debezium/capture/pods.ts";
+import { capture } from "../../components/stores/debezium/capture/pods.ts";
 import { debezium } from "../e2e/support/cdc.ts";
-import { eventually } from "../e2e/support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { toolOnBroker } from "../e2e/support/kafka.ts";
 import { exec } from "../e2e/support/kubernetes.ts";
 import { database, primary, sql } from "../e2e/support/postgresql.ts";

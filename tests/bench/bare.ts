@@ -1,5 +1,5 @@
 /** Copies of a StatefulSet's servers in plain pods. The difference between both is the overhead of the data layer. */
-import { eventually } from "../e2e/support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { apply, get, kubectl, type KubernetesObject, list, type Named, type Pod } from "../e2e/support/kubernetes.ts";
 
 /** Namespace of the copies, without network policies and without a Pod Security level. */

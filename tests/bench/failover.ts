@@ -1,6 +1,6 @@
 import { removeApplication, startApplication } from "../e2e/support/cdc.ts";
 import { removeClients, startClients } from "../e2e/support/clients.ts";
-import { eventually } from "../e2e/support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { hosts, passwordOf, query } from "../e2e/support/postgresql.ts";
 import { clientImage, isWhole } from "../e2e/support/production/cluster.ts";
 import {

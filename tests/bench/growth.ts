@@ -3,7 +3,7 @@ import path from "node:path";
 import { parse } from "yaml";
 import { type Environment, pulumiEnvironment } from "../../tools/launcher/pulumi/environment.ts";
 import { checkout } from "../../tools/launcher/versions.ts";
-import { succeed } from "../e2e/support/command.ts";
+import { succeed } from "../support/command.ts";
 import { bareConfigMaps } from "./bare-configmaps.ts";
 import { inTurns, type Measurement, timed } from "./measure.ts";
 

@@ -1,4 +1,4 @@
-import { eventually } from "../e2e/support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { exec, list, type Named } from "../e2e/support/kubernetes.ts";
 import { secretData } from "../e2e/support/postgresql.ts";
 import { bare, withBareServers } from "./bare.ts";

@@ -1,5 +1,5 @@
 /** Measurements of the benchmark and how they are timed. */
-import { attempt, type CommandOptions, failure } from "../e2e/support/command.ts";
+import { attempt, type CommandOptions, failure } from "../support/command.ts";
 
 /** A measured value and the limit that the project sets for it. */
 export interface Measurement {

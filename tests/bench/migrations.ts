@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type pg from "pg";
-import { prepareImage, removeScripts } from "../integration/scripts/postgresql-pod.ts";
+import { prepareImage, removeScripts } from "../support/servers/postgresql-pod.ts";
 import { application, WholeDatabase } from "../integration/scripts/whole-database.ts";
 import { inTurns, type Measurement } from "./measure.ts";
 

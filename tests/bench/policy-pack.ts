@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { type Environment, pulumiEnvironment } from "../../tools/launcher/pulumi/environment.ts";
 import { checkout } from "../../tools/launcher/versions.ts";
-import { succeed } from "../e2e/support/command.ts";
+import { succeed } from "../support/command.ts";
 import { inTurns, type Measurement, timesAsLong } from "./measure.ts";
 
 const rounds = 7;

@@ -1,4 +1,4 @@
-import { eventually } from "../e2e/support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { exec, kubectl, type Named } from "../e2e/support/kubernetes.ts";
 import { hosts, loginEnvironment, passwordOf, primary, sql } from "../e2e/support/postgresql.ts";
 import { bare, withBareServers } from "./bare.ts";

@@ -1,4 +1,4 @@
-import { openClusterApi } from "../../components/cluster/api.ts";
+import { openClusterApi } from "../../components/kubernetes/client/api.ts";
 import { findDrift } from "../../tools/launcher/drift/drift.ts";
 import { type Environment, pulumiEnvironment } from "../../tools/launcher/pulumi/environment.ts";
 import { mandatoryPolicies } from "../../tools/launcher/pulumi/policy-pack.ts";

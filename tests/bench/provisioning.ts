@@ -1,4 +1,4 @@
-import { eventually } from "../e2e/support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { kubectl, type KubernetesObject, list } from "../e2e/support/kubernetes.ts";
 import { pulumi } from "../e2e/support/stack.ts";
 import { inTurns, type Measurement, timesAsLong } from "./measure.ts";

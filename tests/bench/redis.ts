@@ -1,4 +1,4 @@
-import { eventually } from "../e2e/support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { exec, type Named } from "../e2e/support/kubernetes.ts";
 import { secretData } from "../e2e/support/postgresql.ts";
 import { bare, bareAddresses, withBareServers } from "./bare.ts";

@@ -2,8 +2,8 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { delimiter, join } from "node:path";
-import { nodesNeeded } from "../../components/capacity/placement.ts";
-import type { Workload } from "../../components/capacity/workload.ts";
+import { nodesNeeded } from "../../components/layer/capacity/placement.ts";
+import type { Workload } from "../../components/layer/capacity/workload.ts";
 import { cacheDirectory } from "../../tools/launcher/cache-directory.ts";
 import { checkout } from "../../tools/launcher/versions.ts";
 import { applets } from "../runner/integration.ts";
@@ -25,7 +25,7 @@ async function probe(): Promise<Measurement[]> {
   const broker = createServer((socket) => socket.once("data", () => socket.write(answer)));
   await once(broker.listen(0, "127.0.0.1"), "listening");
   const port = String((broker.address() as AddressInfo).port);
-  const script = join(checkout, "components/kafka/statefulset/replication.sh");
+  const script = join(checkout, "components/stores/kafka/statefulset/replication.sh");
   const run = (path: string) => () => {
     const env = { PATH: path, INTERNAL_PORT: port, POD_NAME: "nx-kafka-1", MIN_IN_SYNC: "2" };
     return timed("bash", [script, "caught-up"], { env });

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { ApplicationPod } from "../e2e/support/application-pod.ts";
-import { eventually } from "../e2e/support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { kubectl } from "../e2e/support/kubernetes.ts";
 import { launch } from "../e2e/support/launcher.ts";
 import { primary, sql as sqlAt } from "../e2e/support/postgresql.ts";

@@ -1,11 +1,11 @@
 /** A service as BANA's, with the settings of docs/bana.md: in clear text, and with TLS required. */
 import { ApplicationPod } from "./support/application-pod.ts";
-import { drizzleExamples, sections, type Example } from "./support/clients-page.ts";
+import { drizzleExamples, sections, type Example } from "../support/clients-page.ts";
 import { mergeConfiguration } from "./support/configuration-file.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { kubectl } from "./support/kubernetes.ts";
 import { launch } from "./support/launcher.ts";
-import { blocksOf } from "./support/page.ts";
+import { blocksOf } from "../support/page.ts";
 import { primary, sql } from "./support/postgresql.ts";
 import { bunPod, importServiceImage, Service } from "./support/services/service.ts";
 import { configure, planned, pulumi } from "./support/stack.ts";

@@ -1,6 +1,6 @@
 import { table as markdownTable, code } from "../../tools/pages/markdown.ts";
 import { debezium } from "./support/cdc.ts";
-import { types } from "./support/event-types.ts";
+import { types } from "../support/event-types.ts";
 import {
   block,
   columnTexts,
@@ -12,7 +12,7 @@ import {
   removeReader,
   startReader,
 } from "./support/events.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { primary, sql } from "./support/postgresql.ts";
 import { toolOnBroker } from "./support/kafka.ts";
 

@@ -1,6 +1,6 @@
 import { debezium, loseSlot, removeApplication, type Running, start, startApplication } from "./support/cdc.ts";
 import { removeClients, startClients } from "./support/clients.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { IndexedTable } from "./support/indexed-table.ts";
 import { isReady, type Named, replacePod } from "./support/kubernetes.ts";
 import { primary, sql } from "./support/postgresql.ts";

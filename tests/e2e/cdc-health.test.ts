@@ -2,7 +2,7 @@ import { basename } from "node:path";
 import type { Connection } from "../../components/contract/connection.ts";
 import { problemsOf } from "../../tools/launcher/status/store-checks.ts";
 import { type ChangeEvent, debezium, removeApplication, type Running, start, startApplication } from "./support/cdc.ts";
-import { eventually, type WaitOptions } from "./support/eventually.ts";
+import { eventually, type WaitOptions } from "../support/eventually.ts";
 import { exec, isReady, kubectl } from "./support/kubernetes.ts";
 import { tryLaunch } from "./support/launcher.ts";
 import { primary, sql } from "./support/postgresql.ts";

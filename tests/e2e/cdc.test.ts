@@ -1,6 +1,6 @@
 import { application, removeApplication, start, startApplication, type ChangeEvent, workerGet } from "./support/cdc.ts";
 import { removeClients, startClients } from "./support/clients.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { IndexedTable } from "./support/indexed-table.ts";
 import { primary, replica, secretData, sql } from "./support/postgresql.ts";
 

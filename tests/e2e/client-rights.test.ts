@@ -1,5 +1,5 @@
 import { askApplication, describeClientRights } from "./support/client-rights.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { replacePod } from "./support/kubernetes.ts";
 import { loseVolumes, volumesReplaced } from "./support/lost-volumes.ts";
 import { primary } from "./support/postgresql.ts";

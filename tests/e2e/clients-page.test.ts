@@ -1,6 +1,6 @@
 import { ApplicationPod } from "./support/application-pod.ts";
-import { sections } from "./support/clients-page.ts";
-import { attempt } from "./support/command.ts";
+import { sections } from "../support/clients-page.ts";
+import { attempt } from "../support/command.ts";
 import { kubectlCommand } from "./support/kubernetes.ts";
 
 interface Printed {

@@ -1,4 +1,4 @@
-import type { Result } from "./support/command.ts";
+import type { Result } from "../support/command.ts";
 import { launchUntil, tryLaunch } from "./support/launcher.ts";
 import { secrets, secretData } from "./support/postgresql.ts";
 

@@ -1,9 +1,9 @@
 /** The quickstart's commands for a running layer, as typed: on the tests' one, whose state the user has in a backend of their own. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { localImages } from "./support/local-images.ts";
-import { commandsOf, splitAt } from "./support/page.ts";
+import { commandsOf, splitAt } from "../support/page.ts";
 import { primary, sql } from "./support/postgresql.ts";
 import { session } from "./support/session.ts";
 import { pulumi } from "./support/stack.ts";

@@ -1,4 +1,4 @@
-import type { Result } from "./support/command.ts";
+import type { Result } from "../support/command.ts";
 import { get, kubectl, type KubernetesObject } from "./support/kubernetes.ts";
 import { launch, tryLaunch } from "./support/launcher.ts";
 import { pulumi } from "./support/stack.ts";

@@ -1,6 +1,6 @@
 import { namespaces } from "../../components/contract/names.ts";
-import { captureInit } from "../../components/debezium/capture/endpoint.ts";
-import { flows } from "../../components/network/flows.ts";
+import { captureInit } from "../../components/stores/debezium/capture/endpoint.ts";
+import { flows } from "../../components/layer/network/flows.ts";
 import { type Specified, testFlows } from "./support/flow-matrix.ts";
 import { application } from "./support/peers.ts";
 

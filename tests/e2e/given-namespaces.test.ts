@@ -2,7 +2,7 @@
 import { namespaces } from "../../components/contract/names.ts";
 import { kubectl } from "./support/kubernetes.ts";
 import { localImages } from "./support/local-images.ts";
-import { commandsOf, splitAt } from "./support/page.ts";
+import { commandsOf, splitAt } from "../support/page.ts";
 import { session } from "./support/session.ts";
 import { User } from "./support/user.ts";
 

@@ -12,9 +12,9 @@ import {
   written,
 } from "./support/application.ts";
 import { ApplicationPod } from "./support/application-pod.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { exec, find, get, kubectl, type KubernetesObject, list } from "./support/kubernetes.ts";
-import { commandsOf, splitAt } from "./support/page.ts";
+import { commandsOf, splitAt } from "../support/page.ts";
 import { primary, sql } from "./support/postgresql.ts";
 import { killTree } from "./support/processes.ts";
 import { session } from "./support/session.ts";

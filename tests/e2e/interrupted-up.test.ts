@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { debezium } from "./support/cdc.ts";
 import { destroyCompletely } from "./support/destroyed.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { exec, find, isReady } from "./support/kubernetes.ts";
 import { launch, launchInBackground } from "./support/launcher.ts";
 import { created } from "./support/objects.ts";

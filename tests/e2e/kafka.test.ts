@@ -1,6 +1,6 @@
 import { imageOf, removeClients, startClients } from "./support/clients.ts";
-import type { Result } from "./support/command.ts";
-import { eventually } from "./support/eventually.ts";
+import type { Result } from "../support/command.ts";
+import { eventually } from "../support/eventually.ts";
 import {
   anonymous,
   brokers,

@@ -1,5 +1,5 @@
-import type { Result } from "./support/command.ts";
-import { eventually } from "./support/eventually.ts";
+import type { Result } from "../support/command.ts";
+import { eventually } from "../support/eventually.ts";
 import { brokers } from "./support/kafka.ts";
 import { type Named, tryExec } from "./support/kubernetes.ts";
 import { tryLaunch } from "./support/launcher.ts";

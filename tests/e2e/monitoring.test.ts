@@ -1,7 +1,7 @@
-import { alertsOf } from "../../components/monitoring/alerts/rules.ts";
-import { targets } from "../../components/monitoring/targets.ts";
+import { alertsOf } from "../../components/layer/monitoring/alerts/rules.ts";
+import { targets } from "../../components/layer/monitoring/targets.ts";
 import { type Client, removeClients, startClients } from "./support/clients.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { exec, find, kubectl, list, type Named, type Pod } from "./support/kubernetes.ts";
 import { launch, tryLaunch } from "./support/launcher.ts";
 import { primary, sql } from "./support/postgresql.ts";

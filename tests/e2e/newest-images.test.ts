@@ -7,7 +7,7 @@ import { readSpec } from "../../tools/local/node/spec.ts";
 import { importImages } from "../../tools/local/startup.ts";
 import { pidOf } from "../../tools/local/workers.ts";
 import { type ChangeEvent, debezium, removeApplication, start, startApplication, workerGet } from "./support/cdc.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { exec, kubectl } from "./support/kubernetes.ts";
 import { launch } from "./support/launcher.ts";
 import { Writers } from "./support/nodes/writers.ts";

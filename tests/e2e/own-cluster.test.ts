@@ -1,5 +1,5 @@
 /** `npm test -- e2e --context NAME`, typed by a user who has only this cluster's kubeconfig and the names of its images. */
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { kubectl } from "./support/kubernetes.ts";
 import { localImages } from "./support/local-images.ts";
 import { objectNames } from "./support/objects.ts";

@@ -1,7 +1,7 @@
 /** The package from a git URL, in another team's folder. quickstart.test.ts deploys with its archive. */
 import { appendFileSync, cpSync, readdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { commandsOf, splitAt } from "./support/page.ts";
+import { commandsOf, splitAt } from "../support/page.ts";
 import { User } from "./support/user.ts";
 
 const checkout = path.resolve(import.meta.dirname, "../..");

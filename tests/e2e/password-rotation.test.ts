@@ -11,7 +11,7 @@ import {
 } from "./support/application.ts";
 import * as cdc from "./support/cdc.ts";
 import { removeClients, startClients } from "./support/clients.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { isReady } from "./support/kubernetes.ts";
 import { hosts, passwordOf, query, secretData, tryQuery } from "./support/postgresql.ts";
 import { redisPods, type RedisWriter, removeRedisClient, startRedisClient, startRedisWriter } from "./support/redis.ts";

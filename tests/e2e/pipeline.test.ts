@@ -1,7 +1,7 @@
 /** The jobs of .gitlab-ci.yml for stack `staging`, each in a clean checkout and with the variables of its environment. */
 import { existsSync, globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { debianPackages } from "./support/debian.ts";
+import { debianPackages } from "../support/debian.ts";
 import { get, kubectl, list, type KubernetesObject } from "./support/kubernetes.ts";
 import { session } from "./support/session.ts";
 import { User } from "./support/user.ts";
@@ -102,7 +102,7 @@ test("a violation fails a request, is in its Code Quality report, and is not dep
   // The settings refuse what the pack would, so this changes the program.
   await user.type(
     "git checkout --quiet .",
-    "sed -i '/readOnlyRootFilesystem/s/true/false/' components/kubernetes/pod.ts",
+    "sed -i '/readOnlyRootFilesystem/s/true/false/' components/kubernetes/objects/pod.ts",
   );
   const { code, findings } = await job("preview staging", "request");
   expect(code).not.toBe(0);

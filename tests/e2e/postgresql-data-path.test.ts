@@ -1,5 +1,5 @@
 import { removeClients, startClients } from "./support/clients.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { exec, get, type KubernetesObject, list } from "./support/kubernetes.ts";
 import {
   hosts,

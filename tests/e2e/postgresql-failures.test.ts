@@ -1,6 +1,6 @@
 import { isCapturing } from "./support/cdc.ts";
 import { removeClients, startClients } from "./support/clients.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { exec, replacePod, tryExec } from "./support/kubernetes.ts";
 import {
   hosts,

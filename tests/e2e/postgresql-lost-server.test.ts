@@ -7,7 +7,7 @@ import {
   startApplication,
 } from "./support/cdc.ts";
 import { removeClients, startClients } from "./support/clients.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { find, isReady, kubectl, type Named, type Pod } from "./support/kubernetes.ts";
 import { loseVolumes } from "./support/lost-volumes.ts";
 import { hosts, type Login, passwordOf, primary, query, replica, sql, standbysOf } from "./support/postgresql.ts";

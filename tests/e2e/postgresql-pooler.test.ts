@@ -1,7 +1,7 @@
 import { ApplicationPod } from "./support/application-pod.ts";
 import { removeClients, startClients } from "./support/clients.ts";
-import type { Result } from "./support/command.ts";
-import { eventually } from "./support/eventually.ts";
+import type { Result } from "../support/command.ts";
+import { eventually } from "../support/eventually.ts";
 import { exec, follow, isReady, kubectl, type Named, tryExec } from "./support/kubernetes.ts";
 import { tryLaunch } from "./support/launcher.ts";
 import { inPooler, poolerCheck, poolerConsole } from "./support/pooler.ts";

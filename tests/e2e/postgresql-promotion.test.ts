@@ -7,7 +7,7 @@ import {
   startApplication,
 } from "./support/cdc.ts";
 import { removeClients, startClients } from "./support/clients.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { exec, type Named } from "./support/kubernetes.ts";
 import { hosts, type Login, passwordOf, primary, query, replica, sql, standbysOf } from "./support/postgresql.ts";
 import { type RunningScript, startScript } from "./support/script.ts";

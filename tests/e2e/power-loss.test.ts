@@ -8,7 +8,7 @@ import {
   startWriting,
   written,
 } from "./support/application.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { isReady, list, type Pod } from "./support/kubernetes.ts";
 import { launch } from "./support/launcher.ts";
 import { replicaStreams } from "./support/postgresql.ts";

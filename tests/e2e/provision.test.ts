@@ -1,6 +1,6 @@
-import { parseManifest } from "../../components/operators/manifest.ts";
+import { parseManifest } from "../../components/layer/operators/manifest.ts";
 import type { ExportedState } from "../../tools/launcher/drift/exported-state.ts";
-import { succeed } from "./support/command.ts";
+import { succeed } from "../support/command.ts";
 import { isReady, kubectl, list, type Pod } from "./support/kubernetes.ts";
 import { hosts, passwordOf, primary, replica, replicaStreams } from "./support/postgresql.ts";
 import { renderedDifferences } from "./support/rendered.ts";

@@ -1,10 +1,10 @@
 /** The quickstart's first and last steps, as typed, in an empty cluster. context.test.ts has those between. */
 import { mkdirSync, renameSync } from "node:fs";
 import { join } from "node:path";
-import { succeed } from "./support/command.ts";
+import { succeed } from "../support/command.ts";
 import { kubectl } from "./support/kubernetes.ts";
 import { localImages } from "./support/local-images.ts";
-import { commandsOf, splitAt } from "./support/page.ts";
+import { commandsOf, splitAt } from "../support/page.ts";
 import { session } from "./support/session.ts";
 import { User } from "./support/user.ts";
 

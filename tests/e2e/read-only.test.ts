@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
-import { attempt } from "./support/command.ts";
+import { attempt } from "../support/command.ts";
 import { kubectl } from "./support/kubernetes.ts";
 import { session } from "./support/session.ts";
 import { pulumiCommand } from "./support/stack.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { succeed } from "./support/command.ts";
+import { succeed } from "../support/command.ts";
 import { launch } from "./support/launcher.ts";
 import { primary, sql } from "./support/postgresql.ts";
 import { recipe } from "./support/recipe.ts";

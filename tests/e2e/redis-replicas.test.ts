@@ -1,4 +1,4 @@
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { deletePod } from "./support/kubernetes.ts";
 import { loseVolumes, loseVolumesByForce, volumesReplaced } from "./support/lost-volumes.ts";
 import {

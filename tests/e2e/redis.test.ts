@@ -1,4 +1,4 @@
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { apply, exec, get, kubectl, type KubernetesObject } from "./support/kubernetes.ts";
 import { secretData } from "./support/postgresql.ts";
 import { containerProcess } from "./support/processes.ts";

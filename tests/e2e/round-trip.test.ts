@@ -1,7 +1,7 @@
 /** What `npm test -- e2e --context NAME` runs: it knows the cluster only through kubectl, and uses only the stack's images. */
 import { join } from "node:path";
 import { buildSync } from "esbuild";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { apply, exec, get, kubectl, type KubernetesObject, type Named } from "./support/kubernetes.ts";
 import { configure, planned, pulumi } from "./support/stack.ts";
 

@@ -1,9 +1,9 @@
-import { succeed } from "./support/command.ts";
+import { succeed } from "../support/command.ts";
 import { debezium, loseSlot } from "./support/cdc.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { follow, isReady, kubectl, list, type Named, type Pod, readyPod } from "./support/kubernetes.ts";
 import { launch, tryLaunch } from "./support/launcher.ts";
-import { commandsOf } from "./support/page.ts";
+import { commandsOf } from "../support/page.ts";
 import { primary, sql as sqlAt } from "./support/postgresql.ts";
 import { containerProcess, killTree } from "./support/processes.ts";
 import {

@@ -1,4 +1,4 @@
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { type KubernetesObject, list, type Pod } from "./support/kubernetes.ts";
 import { configure, copyOfConfiguration, planned, pulumi, tryPulumi } from "./support/stack.ts";
 

@@ -1,6 +1,6 @@
 /** A layer of release 0.5.0 at `required` gets new certificates, also from machines whose clocks are ahead. */
-import { attempt } from "./support/command.ts";
-import { eventually } from "./support/eventually.ts";
+import { attempt } from "../support/command.ts";
+import { eventually } from "../support/eventually.ts";
 import { launch, tryLaunch } from "./support/launcher.ts";
 import { configureWriters, Writers } from "./support/nodes/writers.ts";
 import { primary, sql } from "./support/postgresql.ts";

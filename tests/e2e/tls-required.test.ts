@@ -1,4 +1,4 @@
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { Writers } from "./support/nodes/writers.ts";
 import { primary, sql } from "./support/postgresql.ts";
 import { buildMinutes, series, startMonitoring } from "./support/prometheus.ts";

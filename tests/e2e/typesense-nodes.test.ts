@@ -1,4 +1,4 @@
-import { succeed } from "./support/command.ts";
+import { succeed } from "../support/command.ts";
 import { list, type Named, type Pod, tryExec } from "./support/kubernetes.ts";
 import { recipe } from "./support/recipe.ts";
 import { configure, pulumi, tryPulumi, unset } from "./support/stack.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { removeClients, startClients } from "./support/clients.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { exec, get, isReady, type Pod } from "./support/kubernetes.ts";
 import { secretData } from "./support/postgresql.ts";
 import { containerProcess } from "./support/processes.ts";

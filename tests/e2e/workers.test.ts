@@ -6,7 +6,7 @@ import { start } from "../../tools/local/index.ts";
 import { shutDownNode } from "../../tools/local/node/lifecycle.ts";
 import { layout, readSpec } from "../../tools/local/node/spec.ts";
 import { workerPool } from "../../tools/local/node/topology.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { apply, deletePod, exec, get, kubectl, list, type Pod, readyPod, tryExec } from "./support/kubernetes.ts";
 import { bringBack, cutOff, kill, letVolumesMove, noticedAsLost, workers } from "./support/nodes/nodes.ts";
 import { containerProcess, processes } from "./support/processes.ts";

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { missing, none, removeApplication, startApplication, startWriting, written } from "./support/application.ts";
 import { removeClients, startClients } from "./support/clients.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { get, isReady, kubectl, type Pod } from "./support/kubernetes.ts";
 import { launch, launchUntil } from "./support/launcher.ts";
 import {

@@ -9,7 +9,7 @@ import type { ScreenReporter } from "../../tools/launcher/terminal/report.ts";
 import { UsageError } from "../../tools/launcher/terminal/usage-error.ts";
 import { checkout } from "../../tools/launcher/versions.ts";
 import { isOnPath } from "../../tools/local/artifacts/requirements.cjs";
-import { succeed } from "../e2e/support/command.ts";
+import { succeed } from "../support/command.ts";
 import { filesStep, plainEnvironment, pulumiStep, sessionFile, writeSession } from "./on-stack.ts";
 import { failed, interruption, passed, type Perform } from "./step.ts";
 

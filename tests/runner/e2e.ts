@@ -13,7 +13,7 @@ import { type ClusterOptions, stop } from "../../tools/local/index.ts";
 import { clusterId, readSpec } from "../../tools/local/node/spec.ts";
 import { platformProblem } from "../../tools/local/preflight.ts";
 import { readStatus } from "../../tools/local/supervisor/status.ts";
-import { eventually } from "../e2e/support/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { importNewestOperators } from "../e2e/support/production/newest-operators.ts";
 import type { Suite } from "../suites.ts";
 import { setAll } from "../suites/settings.ts";

@@ -5,7 +5,7 @@ import { delimiter, join } from "node:path";
 import { cached } from "../../tools/local/artifacts/cache.ts";
 import { unpack } from "../../tools/local/artifacts/debian.ts";
 import { redisPrograms } from "../integration/scripts/redis-programs.ts";
-import { rcloneFolder, s3Server } from "../integration/scripts/store-programs.ts";
+import { rcloneFolder, s3Server } from "../support/servers/store-programs.ts";
 import { runJest } from "./jest.ts";
 import { inPidNamespace, serverProblems } from "./machine.ts";
 import type { Step } from "./step.ts";

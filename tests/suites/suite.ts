@@ -24,23 +24,25 @@ export interface Suite {
 export const policyTests = "policies";
 
 export const ofClients = [
-  "components/clients.ts",
-  "components/kafka/statefulset/acls.sh",
-  "components/postgresql/reconcile",
-  "components/redis/logins",
-  "components/typesense/keys",
+  "components/layer/clients.ts",
+  "components/stores/kafka/statefulset/acls.sh",
+  "components/stores/postgresql/reconcile",
+  "components/stores/redis/logins",
+  "components/stores/typesense/keys",
   "docs/logins.md",
 ];
 export const ofTls = [
-  "components/tls",
-  "components/redis/bus-switch.ts",
-  ...["postgresql", "redis", "kafka/statefulset", "typesense"].map((store) => `components/${store}/transport.ts`),
+  "components/layer/tls",
+  "components/stores/redis/bus-switch.ts",
+  ...["postgresql", "redis", "kafka/statefulset", "typesense"].map(
+    (store) => `components/stores/${store}/transport.ts`,
+  ),
   ...["certificates", "clear-text", "tls"].map((file) => `tools/launcher/status/${file}.ts`),
   "docs/tls.md",
 ];
 export const ofParameters = [
-  "components/kubernetes/trial.ts",
-  "components/trials.ts",
-  ...["parameters.ts", "trial.sh", "trial.sql", "trial.ts"].map((file) => `components/postgresql/${file}`),
+  "components/kubernetes/objects/trial.ts",
+  "components/layer/trials.ts",
+  ...["parameters.ts", "trial.sh", "trial.sql", "trial.ts"].map((file) => `components/stores/postgresql/${file}`),
   "docs/parameters.md",
 ];

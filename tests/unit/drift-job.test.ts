@@ -5,8 +5,8 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { checkout } from "../../tools/launcher/versions.ts";
-import { attempt } from "../e2e/support/command.ts";
-import { clusterWith } from "./program/cluster.ts";
+import { attempt } from "../support/command.ts";
+import { clusterWith } from "../support/mock-cluster.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "bana-drift-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { checkout } from "../../tools/launcher/versions.ts";
-import { goldenOf } from "../unit/golden/files.ts";
+import { goldenOf } from "../support/golden/files.ts";
 
 /** An object of a kind that a CustomResourceDefinition defines. */
 export interface CustomObject {

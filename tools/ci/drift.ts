@@ -3,7 +3,7 @@
  * because the checkout may have commits that nobody has approved for this stack yet.
  */
 import { execFileSync } from "node:child_process";
-import { openClusterApi } from "../../components/cluster/api.ts";
+import { openClusterApi } from "../../components/kubernetes/client/api.ts";
 import { shellWord } from "../../components/settings/shell-word.ts";
 import { driftLines, findDrift } from "../launcher/drift/drift.ts";
 import type { ExportedState } from "../launcher/drift/exported-state.ts";

@@ -26,8 +26,9 @@ async function build() {
 
 /** The package has the search workers' program ready: it has no TypeScript sources to bundle. */
 async function writeWorkerProgram() {
-  const { bundle, programFile } = await import("../../dist/components/search/program.js");
-  await writeFile(join(dist, "components", "search", programFile), bundle(join(root, "components", "search")));
+  const { bundle, programFile } = await import("../../dist/components/stores/search/program.js");
+  const folder = join("components", "stores", "search");
+  await writeFile(join(dist, folder, programFile), bundle(join(root, folder)));
 }
 
 /** Scripts, SQL, configuration and sources of other languages, but no pages and nothing that only a checkout uses. */

@@ -1,8 +1,8 @@
-import { bytes, cores } from "../../components/capacity/amounts.ts";
-import { nodesNeeded } from "../../components/capacity/placement.ts";
-import type { Pool } from "../../components/capacity/pools.ts";
-import { added, sumOf, type Sum } from "../../components/capacity/sums.ts";
-import type { Workload } from "../../components/capacity/workload.ts";
+import { bytes, cores } from "../../components/layer/capacity/amounts.ts";
+import { nodesNeeded } from "../../components/layer/capacity/placement.ts";
+import type { Pool } from "../../components/layer/capacity/pools.ts";
+import { added, sumOf, type Sum } from "../../components/layer/capacity/sums.ts";
+import type { Workload } from "../../components/layer/capacity/workload.ts";
 import { code, table } from "./markdown.ts";
 
 const header = [

@@ -1,4 +1,4 @@
-/** Grafana's dashboards of the data layer. `npm run docs` writes them to components/monitoring/dashboards/. */
+/** Grafana's dashboards of the data layer. `npm run docs` writes them to components/layer/monitoring/dashboards/. */
 import { BigValueColorMode, BigValueGraphMode, ReduceDataOptionsBuilder } from "@grafana/grafana-foundation-sdk/common";
 import {
   DashboardBuilder,
@@ -22,7 +22,7 @@ import {
   search,
   typesense,
   volumes,
-} from "../../components/monitoring/signals.ts";
+} from "../../components/layer/monitoring/signals.ts";
 import type { StoreName } from "../../components/settings/store-names.ts";
 
 /** What a panel shows. */

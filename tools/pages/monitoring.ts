@@ -1,5 +1,5 @@
-import { alertsOf, anchor } from "../../components/monitoring/alerts/rules.ts";
-import type { Alert } from "../../components/monitoring/alerts/alert.ts";
+import { alertsOf, anchor } from "../../components/layer/monitoring/alerts/rules.ts";
+import type { Alert } from "../../components/layer/monitoring/alerts/alert.ts";
 import { alertNames } from "../../components/settings/alert-names.ts";
 import { settingsSchema } from "../../components/settings/schema.ts";
 import { someSearch } from "./given-settings.ts";

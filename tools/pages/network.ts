@@ -1,8 +1,8 @@
 import type { ForeignPods } from "../../components/contract/endpoint.ts";
 import { namespaces, operatorsNamespace, type Namespace } from "../../components/contract/names.ts";
 import type { ReconciledStore } from "../../components/contract/reconcilers.ts";
-import { isOurs, namespaceOf, type Flow, type Foreign, type Ours } from "../../components/network/flow.ts";
-import { flows } from "../../components/network/flows.ts";
+import { isOurs, namespaceOf, type Flow, type Foreign, type Ours } from "../../components/layer/network/flow.ts";
+import { flows } from "../../components/layer/network/flows.ts";
 import { settingsSchema } from "../../components/settings/schema.ts";
 import { someClients, someSearch, stackSettings } from "./given-settings.ts";
 import { introduction } from "./introduction.ts";

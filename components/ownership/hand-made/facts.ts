@@ -1,5 +1,5 @@
 /** What servers that somebody made by hand know, and the cluster's objects do not. */
-import type { Place } from "../../cluster/exec.ts";
+import type { Place } from "../../kubernetes/client/exec.ts";
 
 /** A table whose events the former connector sends. */
 export interface FormerTable {

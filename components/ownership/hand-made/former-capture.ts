@@ -1,6 +1,6 @@
 /** What the connector of a hand-made layer captures, and whether the layer's own can go on from its position. */
-import type { ClusterApi } from "../../cluster/api.ts";
-import { NoAnswer, type Place } from "../../cluster/exec.ts";
+import type { ClusterApi } from "../../kubernetes/client/api.ts";
+import { NoAnswer, type Place } from "../../kubernetes/client/exec.ts";
 import { psql } from "../../contract/psql.ts";
 import { database } from "../../contract/names.ts";
 import { captures, type DebeziumSettings } from "../../settings/debezium.ts";

@@ -1,5 +1,5 @@
 /** Tools that have applied the objects of a layer, and would undo its takeover. */
-import type { LiveObject } from "../../cluster/api.ts";
+import type { LiveObject } from "../../kubernetes/client/api.ts";
 
 /** A label or annotation, and whom to switch off if an object has it. */
 const traces: Readonly<Record<string, (value: string) => string>> = {

@@ -4,12 +4,12 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ClusterApi } from "../../cluster/api.ts";
-import type { Place } from "../../cluster/exec.ts";
-import { until } from "../../cluster/until.ts";
+import type { ClusterApi } from "../../kubernetes/client/api.ts";
+import type { Place } from "../../kubernetes/client/exec.ts";
+import { until } from "../../kubernetes/client/until.ts";
 import { log, Refusal } from "../../contract/messages.ts";
 import { captureNames } from "../../contract/names.ts";
-import { fill } from "../../kubernetes/config-files.ts";
+import { fill } from "../../kubernetes/objects/config-files.ts";
 import { askWorker, positionIn, type ConnectorConfig } from "./connectors.ts";
 import type { FormerCapture } from "./facts.ts";
 import { inDatabase, sqlText } from "./former-capture.ts";

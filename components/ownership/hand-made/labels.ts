@@ -1,7 +1,7 @@
 /** Gives the running pods of hand-made servers the labels by which this program's Services and network policies know them. */
-import { ignoreMissing, type ClusterApi, type LiveObject, type PatchOperation } from "../../cluster/api.ts";
+import { ignoreMissing, type ClusterApi, type LiveObject, type PatchOperation } from "../../kubernetes/client/api.ts";
 import { isOfDataLayer } from "../../contract/names.ts";
-import { writeTo } from "../../update/writes.ts";
+import { writeTo } from "../../kubernetes/update/writes.ts";
 
 type Labels = Readonly<Record<string, string>>;
 

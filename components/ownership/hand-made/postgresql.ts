@@ -1,6 +1,6 @@
 /** Asks a primary that somebody made by hand whether this program's server can take its place. */
-import type { ClusterApi } from "../../cluster/api.ts";
-import { NoAnswer } from "../../cluster/exec.ts";
+import type { ClusterApi } from "../../kubernetes/client/api.ts";
+import { NoAnswer } from "../../kubernetes/client/exec.ts";
 import { log } from "../../contract/messages.ts";
 import { psql } from "../../contract/psql.ts";
 import { setCommand } from "../../settings/commands.ts";

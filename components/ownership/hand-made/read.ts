@@ -1,6 +1,6 @@
 /** Looks into the servers of a layer that somebody made by hand, before this program replaces them. */
-import { withLabels, type ClusterApi, type ObjectReference } from "../../cluster/api.ts";
-import { NoAnswer, type Place } from "../../cluster/exec.ts";
+import { withLabels, type ClusterApi, type ObjectReference } from "../../kubernetes/client/api.ts";
+import { NoAnswer, type Place } from "../../kubernetes/client/exec.ts";
 import type { DebeziumSettings } from "../../settings/index.ts";
 import { describePlaces, findPasswords, usedPassword } from "../passwords.ts";
 import { ForeignDataLayer } from "../refusal.ts";

@@ -1,7 +1,7 @@
 /** Keeps the objects of a layer as they were before the takeover, and what their servers knew, in a Secret beside them. */
 import { gunzipSync, gzipSync } from "node:zlib";
-import type { ClusterApi, LiveObject } from "../../cluster/api.ts";
-import { writeTo } from "../../update/writes.ts";
+import type { ClusterApi, LiveObject } from "../../kubernetes/client/api.ts";
+import { writeTo } from "../../kubernetes/update/writes.ts";
 import type { HandMade } from "./facts.ts";
 
 const secret = {

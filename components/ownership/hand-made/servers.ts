@@ -1,5 +1,5 @@
-import type { ClusterApi, LiveObject } from "../../cluster/api.ts";
-import type { Place } from "../../cluster/exec.ts";
+import type { ClusterApi, LiveObject } from "../../kubernetes/client/api.ts";
+import type { Place } from "../../kubernetes/client/exec.ts";
 import { isOfDataLayer, namespaces } from "../../contract/names.ts";
 
 /** A StatefulSet or Deployment that this program has not made. */

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { eventually } from "../../../tests/e2e/support/eventually.ts";
+import { eventually } from "../../../tests/support/eventually.ts";
 import type { Json } from "../support.ts";
 import type { ApiServer } from "./api-server.ts";
 

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { eventually } from "../../../tests/e2e/support/eventually.ts";
+import { eventually } from "../../../tests/support/eventually.ts";
 import { evaluate } from "../../pod-security/evaluate.ts";
 import { arbitraryPodSpec } from "../arbitrary-pod.ts";
 import { pod, podOf, resource, type Json } from "../support.ts";

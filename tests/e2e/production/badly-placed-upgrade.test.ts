@@ -1,5 +1,5 @@
 /** A layer of release 0.3.0 that has its quorums on two of three nodes is updated while clients write. */
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { kubectl, list } from "../support/kubernetes.ts";
 import { tryLaunch } from "../support/launcher.ts";
 import { letVolumesMove } from "../support/nodes/nodes.ts";

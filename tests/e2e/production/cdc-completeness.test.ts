@@ -1,5 +1,5 @@
 import { describeCompleteness } from "../support/completeness/suite.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { deleteByForce, isWhole, primaryPod, sql } from "../support/production/cluster.ts";
 
 const patience = { timeout: 420, interval: 3 };

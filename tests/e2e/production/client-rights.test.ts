@@ -1,5 +1,5 @@
 import { describeClientRights } from "../support/client-rights.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { backUp, restore } from "../support/production/backup-jobs.ts";
 import { deleteByForce, isWhole, primaryPod } from "../support/production/cluster.ts";
 

@@ -1,4 +1,4 @@
-import { kafkaTopic, objectNameOf } from "../../../components/kafka/strimzi/topics.ts";
+import { kafkaTopic, objectNameOf } from "../../../components/stores/kafka/strimzi/topics.ts";
 import { customObjectsOf } from "../../validate/objects.ts";
 import { kubectl } from "../support/kubernetes.ts";
 

@@ -1,6 +1,6 @@
 /** The node of PostgreSQL's primary keeps running, but reaches neither the other nodes nor the API server. */
-import type { Result } from "../support/command.ts";
-import { eventually } from "../support/eventually.ts";
+import type { Result } from "../../support/command.ts";
+import { eventually } from "../../support/eventually.ts";
 import type { Named } from "../support/kubernetes.ts";
 import { bringBack, cutOff, nodeOf } from "../support/nodes/nodes.ts";
 import { redundant } from "../support/nodes/placement.ts";

@@ -2,10 +2,10 @@
 import { readdirSync, globSync } from "node:fs";
 import { join } from "node:path";
 import { changeConfiguration } from "../support/configuration-file.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { kubectl, list } from "../support/kubernetes.ts";
 import { launchUntil, tryLaunch } from "../support/launcher.ts";
-import { commandsOf } from "../support/page.ts";
+import { commandsOf } from "../../support/page.ts";
 import { backUp } from "../support/production/backup-jobs.ts";
 import { archiveAll, backups, primaryOf, reportOn } from "../support/production/backups.ts";
 import { drill, spoil } from "../support/production/bucket.ts";

@@ -1,5 +1,5 @@
 /** The node of PostgreSQL's primary dies. `npm run bench -- nodes` measures the pauses, for each node. */
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { get } from "../support/kubernetes.ts";
 import { launch, tryLaunch } from "../support/launcher.ts";
 import { bringBack, kill, nodeOf, noticedAsLost } from "../support/nodes/nodes.ts";

@@ -1,5 +1,5 @@
 import { type ChangeEvent, removeApplication, type Running, start, startApplication } from "../support/cdc.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { exec, isReady, kubectl, list, type Pod } from "../support/kubernetes.ts";
 import { containerProcess } from "../support/processes.ts";
 import { silence } from "../support/silence.ts";

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { destroyCompletely } from "../support/destroyed.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { isWhole, primaryPod } from "../support/production/cluster.ts";
 import { session } from "../support/session.ts";
 import { configure, pulumi, tryPulumi } from "../support/stack.ts";

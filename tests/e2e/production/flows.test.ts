@@ -1,18 +1,18 @@
 import type { Endpoint } from "../../../components/contract/endpoint.ts";
 import { namespaces, operatorsNamespace } from "../../../components/contract/names.ts";
-import { captureInit } from "../../../components/debezium/capture/endpoint.ts";
-import { registration } from "../../../components/debezium/endpoint.ts";
-import { kafkaInit } from "../../../components/kafka/statefulset/endpoint.ts";
-import { flows } from "../../../components/network/flows.ts";
+import { captureInit } from "../../../components/stores/debezium/capture/endpoint.ts";
+import { registration } from "../../../components/stores/debezium/endpoint.ts";
+import { kafkaInit } from "../../../components/stores/kafka/statefulset/endpoint.ts";
+import { flows } from "../../../components/layer/network/flows.ts";
 import {
   database,
   drill,
   initDatabase,
   recoveryCheck,
   storeCheck,
-} from "../../../components/postgresql/cloudnative-pg/endpoints.ts";
-import { redisBackup, redisInit, redisRestore } from "../../../components/redis/endpoint.ts";
-import { typesenseBackup, typesenseRestore } from "../../../components/typesense/endpoint.ts";
+} from "../../../components/stores/postgresql/cloudnative-pg/endpoints.ts";
+import { redisBackup, redisInit, redisRestore } from "../../../components/stores/redis/endpoint.ts";
+import { typesenseBackup, typesenseRestore } from "../../../components/stores/typesense/endpoint.ts";
 import { type Specified, testFlows } from "../support/flow-matrix.ts";
 import { application, type Dummy } from "../support/peers.ts";
 import { clientImage } from "../support/production/cluster.ts";

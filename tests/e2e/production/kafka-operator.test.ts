@@ -1,12 +1,12 @@
 /** Kafka under the real Strimzi, on three nodes, while clients write. */
 import { ApplicationPod } from "../support/application-pod.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { get } from "../support/kubernetes.ts";
 import { launch, tryLaunch } from "../support/launcher.ts";
 import { bringBack, drain, kill, noticedAsLost, workers } from "../support/nodes/nodes.ts";
 import { redundant, workloadPods } from "../support/nodes/placement.ts";
 import { Writers } from "../support/nodes/writers.ts";
-import { commandsOf } from "../support/page.ts";
+import { commandsOf } from "../../support/page.ts";
 import { chooseStrimzi, kafkaServers, loggedVersion, serversScheduledSince } from "../support/production/strimzi.ts";
 import { paste } from "../support/runbook.ts";
 import { configure, copyOfConfiguration, planned, pulumi, tryPulumi } from "../support/stack.ts";

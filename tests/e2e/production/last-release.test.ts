@@ -16,7 +16,7 @@ import { readSpec } from "../../../tools/local/node/spec.ts";
 import { setAll } from "../../suites/settings.ts";
 import { ApplicationPod } from "../support/application-pod.ts";
 import { workerGet } from "../support/cdc.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { launch } from "../support/launcher.ts";
 import { allReady } from "../support/nodes/placement.ts";
 import { configureWriters, Writers } from "../support/nodes/writers.ts";

@@ -1,6 +1,6 @@
-import { alertsOf } from "../../../components/monitoring/alerts/rules.ts";
-import { targets } from "../../../components/monitoring/targets.ts";
-import { eventually } from "../support/eventually.ts";
+import { alertsOf } from "../../../components/layer/monitoring/alerts/rules.ts";
+import { targets } from "../../../components/layer/monitoring/targets.ts";
+import { eventually } from "../../support/eventually.ts";
 import { buildMinutes, firing, scrapedTargets, startMonitoring, withoutSeries } from "../support/prometheus.ts";
 import { backUp } from "../support/production/backup-jobs.ts";
 import { archiveAll } from "../support/production/backups.ts";

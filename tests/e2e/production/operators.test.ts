@@ -1,5 +1,5 @@
-import type { Result } from "../support/command.ts";
-import { eventually } from "../support/eventually.ts";
+import type { Result } from "../../support/command.ts";
+import { eventually } from "../../support/eventually.ts";
 import { kubectl } from "../support/kubernetes.ts";
 import { tryLaunch } from "../support/launcher.ts";
 import { configure, copyOfConfiguration, tryPulumi, unset } from "../support/stack.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { preview, run } from "../support/ci-commands.ts";
-import { succeed } from "../support/command.ts";
+import { succeed } from "../../support/command.ts";
 import { type SeparateProject, separateProject } from "../support/separate-project.ts";
 import { session } from "../support/session.ts";
 

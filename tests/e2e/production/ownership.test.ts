@@ -1,8 +1,8 @@
 /** A layer survives the loss of its state, or a colleague's second checkout. ../hand-made.test.ts takes over PostgreSQL's StatefulSets. */
 import { readFileSync, writeFileSync } from "node:fs";
-import { succeed } from "../support/command.ts";
+import { succeed } from "../../support/command.ts";
 import { get, kubectl, type KubernetesObject } from "../support/kubernetes.ts";
-import { commandsOf } from "../support/page.ts";
+import { commandsOf } from "../../support/page.ts";
 import { session } from "../support/session.ts";
 import { configure, pulumi, pulumiCommand, tryPulumi } from "../support/stack.ts";
 import { User } from "../support/user.ts";

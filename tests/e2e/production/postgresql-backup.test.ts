@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import type { Result } from "../support/command.ts";
-import { eventually } from "../support/eventually.ts";
+import type { Result } from "../../support/command.ts";
+import { eventually } from "../../support/eventually.ts";
 import { kubectl } from "../support/kubernetes.ts";
 import { tryLaunch } from "../support/launcher.ts";
 import { secretData } from "../support/postgresql.ts";

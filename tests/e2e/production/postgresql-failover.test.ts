@@ -1,6 +1,6 @@
 import { type ChangeEvent, removeApplication, type Running, startApplication } from "../support/cdc.ts";
 import { removeClients, startClients } from "../support/clients.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import type { Named } from "../support/kubernetes.ts";
 import { hosts, type Login, passwordOf } from "../support/postgresql.ts";
 import { clientImage, deleteByForce, hang, isWhole, primaryPod, sql } from "../support/production/cluster.ts";

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ApplicationPod } from "../support/application-pod.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { exec, kubectl } from "../support/kubernetes.ts";
-import { commandsOf } from "../support/page.ts";
+import { commandsOf } from "../../support/page.ts";
 import { User } from "../support/user.ts";
 import { sql } from "../support/production/cluster.ts";
 

@@ -1,6 +1,6 @@
 import { type ChangeEvent, removeApplication, type Running, start, startApplication } from "../support/cdc.ts";
 import { removeClients, startClients } from "../support/clients.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { find, list } from "../support/kubernetes.ts";
 import { objectNames } from "../support/objects.ts";
 import { hosts, type Login, passwordOf, query, secretData } from "../support/postgresql.ts";

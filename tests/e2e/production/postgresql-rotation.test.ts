@@ -1,7 +1,7 @@
-import { database } from "../../../components/postgresql/cloudnative-pg/endpoints.ts";
+import { database } from "../../../components/stores/postgresql/cloudnative-pg/endpoints.ts";
 import { type ChangeEvent, removeApplication, type Running, start, startApplication } from "../support/cdc.ts";
 import { removeClients, startClients } from "../support/clients.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { tryLaunch } from "../support/launcher.ts";
 import { paste } from "../support/runbook.ts";
 import { hosts, type Login, passwordOf, query, tryQuery } from "../support/postgresql.ts";

@@ -2,7 +2,7 @@ import type { Connection } from "../../../components/contract/connection.ts";
 import { problemsOf } from "../../../tools/launcher/status/store-checks.ts";
 import { type ChangeEvent, removeApplication, type Running, startApplication } from "../support/cdc.ts";
 import { removeClients, startClients } from "../support/clients.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { isReady, type Named } from "../support/kubernetes.ts";
 import { hosts, type Login, passwordOf } from "../support/postgresql.ts";
 import { session } from "../support/session.ts";

@@ -1,5 +1,5 @@
 import { removeClients, startClients } from "../support/clients.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { kubectl, type KubernetesObject, list, type Named } from "../support/kubernetes.ts";
 import { hosts, type Login, passwordOf, query } from "../support/postgresql.ts";
 import { configure, pulumi, tryPulumi } from "../support/stack.ts";

@@ -1,4 +1,4 @@
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { isReady, list, type Pod } from "../support/kubernetes.ts";
 import { planned, pulumi } from "../support/stack.ts";
 

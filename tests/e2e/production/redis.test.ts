@@ -1,4 +1,4 @@
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { kubectl } from "../support/kubernetes.ts";
 import {
   missing,

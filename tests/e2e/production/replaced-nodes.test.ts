@@ -1,6 +1,6 @@
 /** A cloud's node pool in two zones: it begins with one node, and its provider adds and replaces nodes while clients write. */
 import path from "node:path";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { isReady, kubectl } from "../support/kubernetes.ts";
 import { tryLaunch } from "../support/launcher.ts";
 import { evictAll, join, kill, leave, nodeOf, noticedAsLost, workers } from "../support/nodes/nodes.ts";

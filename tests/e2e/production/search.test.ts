@@ -1,4 +1,4 @@
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { kubectl, readyPod, replacePod } from "../support/kubernetes.ts";
 import { launch } from "../support/launcher.ts";
 import { declareShop, isEqual, keepOn, patience, removeShop, runExample, target } from "../support/search.ts";

@@ -1,6 +1,6 @@
 import { ApplicationPod } from "../support/application-pod.ts";
-import { sections } from "../support/clients-page.ts";
-import { eventually } from "../support/eventually.ts";
+import { sections } from "../../support/clients-page.ts";
+import { eventually } from "../../support/eventually.ts";
 import { exec, get, kubectl, list, type Named, type Pod, readyPod } from "../support/kubernetes.ts";
 import { redisCli, redisPods } from "../support/redis.ts";
 import { silence } from "../support/silence.ts";

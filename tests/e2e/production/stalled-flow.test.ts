@@ -1,5 +1,5 @@
 /** The way from a commit to the search is stopped at each link in turn. */
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { kubectl } from "../support/kubernetes.ts";
 import { launch, tryLaunch } from "../support/launcher.ts";
 import { configureWriters, Writers } from "../support/nodes/writers.ts";

@@ -1,4 +1,4 @@
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { launch } from "../support/launcher.ts";
 import { allReady } from "../support/nodes/placement.ts";
 import { Writers } from "../support/nodes/writers.ts";

@@ -1,9 +1,9 @@
 /** The settings of docs/placement.md, "Two nodes", on two workers. Each is lost in turn, while clients write to every store. */
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { bringBack, kill, workers } from "../support/nodes/nodes.ts";
 import { allReady, workloadPods } from "../support/nodes/placement.ts";
 import { stores, Writers, type Stream } from "../support/nodes/writers.ts";
-import { commandsOf } from "../support/page.ts";
+import { commandsOf } from "../../support/page.ts";
 import { clusterNodes, isMaster, redisPod } from "../support/redis.ts";
 import { configure, pulumi } from "../support/stack.ts";
 

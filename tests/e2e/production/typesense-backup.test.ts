@@ -1,5 +1,5 @@
 import { ApplicationPod } from "../support/application-pod.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { loseVolumesByForce, volumesReplaced } from "../support/lost-volumes.ts";
 import { pulumi } from "../support/stack.ts";
 import { backUp, restore } from "../support/production/backup-jobs.ts";

@@ -1,5 +1,5 @@
 import { ApplicationPod } from "../support/application-pod.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { kubectl, replacePod, tryExec } from "../support/kubernetes.ts";
 import { containerProcess } from "../support/processes.ts";
 import { configure, copyOfConfiguration, pulumi, tryPulumi } from "../support/stack.ts";

@@ -1,5 +1,5 @@
 import { ApplicationPod } from "../support/application-pod.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { replacePod } from "../support/kubernetes.ts";
 
 /** Seconds that an application waits for a search: as long as the retries in docs/clients.md. */

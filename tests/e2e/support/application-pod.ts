@@ -1,6 +1,6 @@
 import { buildSync } from "esbuild";
 import { join } from "node:path";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { apply, exec, get, kubectl, type Named, type Pod } from "./kubernetes.ts";
 import { type Running, startIn, type Streams } from "./running.ts";
 

@@ -1,5 +1,5 @@
 import { ApplicationPod } from "./application-pod.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 
 /** All stores that an application in nx-backend uses. */
 export const stores = ["postgresql", "redis", "kafka", "typesense"] as const;

@@ -1,5 +1,5 @@
 import { ApplicationPod } from "./application-pod.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { exec, isReady, list, type Named, type Pod } from "./kubernetes.ts";
 import { primary, sql } from "./postgresql.ts";
 

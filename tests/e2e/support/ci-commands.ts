@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { attempt, type Result } from "./command.ts";
+import { attempt, type Result } from "../../support/command.ts";
 import { session } from "./session.ts";
 
 /** The CI commands in policies/README.md; {@link run} replaces the name of the stack. */

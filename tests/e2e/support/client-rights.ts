@@ -2,11 +2,11 @@
 import { mandatoryPolicies } from "../../../tools/launcher/pulumi/policy-pack.ts";
 import { ApplicationPod } from "./application-pod.ts";
 import { mergeConfiguration } from "./configuration-file.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { apply, get, kubectl, replacePod, type Pod } from "./kubernetes.ts";
 import { launch, tryLaunch } from "./launcher.ts";
 import { testOnLocal } from "./on-local.ts";
-import { blocksOf } from "./page.ts";
+import { blocksOf } from "../../support/page.ts";
 import { secretData } from "./postgresql.ts";
 import { configure, planned, pulumi, takeOverWithEmptyState, tryPulumi, unset } from "./stack.ts";
 

@@ -1,5 +1,5 @@
 import { apply, get, kubectl, type Named, type Pod } from "./kubernetes.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { primary } from "./postgresql.ts";
 
 /** A pod that tests connect from. */

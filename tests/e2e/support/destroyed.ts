@@ -1,4 +1,4 @@
-import { eventually } from "./eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { objectNames } from "./objects.ts";
 import { session } from "./session.ts";
 import { pulumi, state } from "./stack.ts";

@@ -1,6 +1,6 @@
 import type { Settings } from "../../../components/settings/index.ts";
 import { type Client, output, removeClients, startClients } from "./clients.ts";
-import { isFor, isIsolated, type Rules } from "./flow-rules.ts";
+import { isFor, isIsolated, type Rules } from "../../support/flow-rules.ts";
 import {
   clusterTargets,
   isRestricted,

@@ -1,4 +1,4 @@
-import { allows, isIsolated, type Place, type Rules } from "./flow-rules.ts";
+import { allows, isIsolated, type Place, type Rules } from "../../support/flow-rules.ts";
 import { get, type KubernetesObject, list, type Pod } from "./kubernetes.ts";
 import type { Peer } from "./peers.ts";
 import type { Verdict } from "./probe.ts";

@@ -1,4 +1,4 @@
-import type { Result } from "./command.ts";
+import type { Result } from "../../support/command.ts";
 import { exec, type Named, tryExec } from "./kubernetes.ts";
 import { startIn } from "./running.ts";
 

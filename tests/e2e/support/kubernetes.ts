@@ -1,6 +1,6 @@
 import { read } from "./api-server.ts";
-import { attempt, failure, type Result, succeed } from "./command.ts";
-import { eventually, type WaitOptions } from "./eventually.ts";
+import { attempt, failure, type Result, succeed } from "../../support/command.ts";
+import { eventually, type WaitOptions } from "../../support/eventually.ts";
 import { session } from "./session.ts";
 
 /** Namespace and name of an object. */

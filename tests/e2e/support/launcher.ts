@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { basename, join } from "node:path";
 import { createInterface } from "node:readline";
-import { attempt, type CommandOptions, type Result, succeed } from "./command.ts";
+import { attempt, type CommandOptions, type Result, succeed } from "../../support/command.ts";
 import { session } from "./session.ts";
 
 /** The name of a script, and its arguments. */

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { succeed } from "./command.ts";
+import { succeed } from "../../support/command.ts";
 import { parseVerdicts, type Verdict } from "./probe.ts";
 
 /** Command and arguments that run a Node script in the network namespace of a process, sharing no other namespace. */

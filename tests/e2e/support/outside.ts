@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { succeed } from "./command.ts";
+import { succeed } from "../../support/command.ts";
 import { connectFrom, end } from "./network-namespace.ts";
 import type { Verdict } from "./probe.ts";
 import { nodeProcess } from "./processes.ts";

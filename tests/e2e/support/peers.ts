@@ -1,7 +1,7 @@
 import { type Client, startClients } from "./clients.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { get, isReady, list, type Pod } from "./kubernetes.ts";
-import { listeningPorts } from "./listening.ts";
+import { listeningPorts } from "../../support/listening.ts";
 import { end, serveAt } from "./network-namespace.ts";
 import { containerProcess } from "./processes.ts";
 

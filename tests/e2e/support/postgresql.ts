@@ -1,4 +1,4 @@
-import { type Result } from "./command.ts";
+import { type Result } from "../../support/command.ts";
 import { exec, get, type KubernetesObject, list, type Named, type Pod, tryExec } from "./kubernetes.ts";
 
 const namespace = "nx-persistent";

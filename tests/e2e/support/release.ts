@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { succeed } from "./command.ts";
+import { succeed } from "../../support/command.ts";
 import { type KubernetesObject, list } from "./kubernetes.ts";
 import { workloadPods } from "./nodes/placement.ts";
 import { session } from "./session.ts";

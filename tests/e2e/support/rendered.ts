@@ -1,5 +1,5 @@
 /** Compares the output of `npm run render` with the objects that Pulumi's state says it has deployed. */
-import { type ManifestObject, parseManifest } from "../../../components/operators/manifest.ts";
+import { type ManifestObject, parseManifest } from "../../../components/layer/operators/manifest.ts";
 import { declaredObjects, Hidden } from "../../../tools/launcher/drift/declared.ts";
 import { nameOf } from "../../../tools/launcher/drift/drift.ts";
 import type { ExportedState } from "../../../tools/launcher/drift/exported-state.ts";

@@ -1,10 +1,10 @@
 /** The commands of docs/on-call.md, pasted into a shell that has only kubectl. */
 import { delimiter, dirname } from "node:path";
-import { attempt } from "./command.ts";
-import { eventually } from "./eventually.ts";
+import { attempt } from "../../support/command.ts";
+import { eventually } from "../../support/eventually.ts";
 import { kubectl } from "./kubernetes.ts";
-import { blocksOf, splitAt } from "./page.ts";
-import { runbookBlocks, type Shape } from "./runbook-blocks.ts";
+import { blocksOf, splitAt } from "../../support/page.ts";
+import { runbookBlocks, type Shape } from "../../support/runbook-blocks.ts";
 import { session } from "./session.ts";
 
 /** The lines of a block that are for this stack: those under its word, under `# Both`, or under neither. */

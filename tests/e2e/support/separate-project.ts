@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import type { CommandOptions } from "./command.ts";
+import type { CommandOptions } from "../../support/command.ts";
 
 /** A stack of a program, with its configuration. */
 export interface StackOptions {

@@ -1,4 +1,4 @@
-import { succeed } from "./command.ts";
+import { succeed } from "../../support/command.ts";
 import { get, type Named, type Pod } from "./kubernetes.ts";
 import { nodeProcess } from "./processes.ts";
 

@@ -1,6 +1,6 @@
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { attempt, type CommandOptions, failure, type Result, succeed } from "./command.ts";
+import { attempt, type CommandOptions, failure, type Result, succeed } from "../../support/command.ts";
 import { kubectl } from "./kubernetes.ts";
 import { session } from "./session.ts";
 

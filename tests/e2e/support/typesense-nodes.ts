@@ -1,4 +1,4 @@
-import { eventually } from "./eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { isReady, list, type Named, type Pod, tryExec } from "./kubernetes.ts";
 
 /** Typesense's nodes, of a stack that has several. */

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
-import { attempt, failure, type Result, succeed } from "./command.ts";
+import { attempt, failure, type Result, succeed } from "../../support/command.ts";
 import { session } from "./session.ts";
 
 /**

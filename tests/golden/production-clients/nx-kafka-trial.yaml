@@ -45,7 +45,7 @@ ConfigMap nx-broker/nx-kafka-trial (not in production):
       # Topics are declared, or created explicitly
       auto.create.topics.enable=false
       offsets.retention.minutes=20160
-    trial.sh: components/kafka/trial.sh 0deee1ef0c5b
+    trial.sh: components/stores/kafka/trial.sh 0deee1ef0c5b
   kind: ConfigMap
   metadata:
     labels:

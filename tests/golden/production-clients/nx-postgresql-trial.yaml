@@ -1,8 +1,8 @@
 ConfigMap nx-persistent/nx-postgresql-trial (not in production):
   apiVersion: v1
   data:
-    trial.sh: components/postgresql/trial.sh 9055c9f399f0
-    trial.sql: components/postgresql/trial.sql c18696ad1037
+    trial.sh: components/stores/postgresql/trial.sh 9055c9f399f0
+    trial.sql: components/stores/postgresql/trial.sql c18696ad1037
   kind: ConfigMap
   metadata:
     labels:

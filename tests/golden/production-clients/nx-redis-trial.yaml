@@ -1,7 +1,7 @@
 ConfigMap nx-broker/nx-redis-trial (not in production):
   apiVersion: v1
   data:
-    trial.sh: components/redis/trial.sh ae7b5814eb8f
+    trial.sh: components/stores/redis/trial.sh ae7b5814eb8f
   kind: ConfigMap
   metadata:
     labels:

@@ -2,8 +2,8 @@ ConfigMap nx-broker/nx-kafka (in staging only): null
 ConfigMap nx-broker/nx-kafka-metrics (not in staging):
   apiVersion: v1
   data:
-    cruise-control-metrics.yaml: components/kafka/strimzi/cruise-control-metrics.yaml 8da64af530b6
-    kafka-metrics.yaml: components/kafka/strimzi/kafka-metrics.yaml f8b179f62603
+    cruise-control-metrics.yaml: components/stores/kafka/strimzi/cruise-control-metrics.yaml 8da64af530b6
+    kafka-metrics.yaml: components/stores/kafka/strimzi/kafka-metrics.yaml f8b179f62603
   kind: ConfigMap
   metadata:
     labels:

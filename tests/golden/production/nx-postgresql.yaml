@@ -163,11 +163,11 @@ ConfigMap nx-persistent/nx-pgbouncer (in staging only): null
 ConfigMap nx-persistent/nx-postgresql-archive (not in staging):
   apiVersion: v1
   data:
-    archive.py: components/postgresql/cloudnative-pg/archive/archive.py 1ae3e529d0da
-    check_recovery.py: components/postgresql/cloudnative-pg/archive/check_recovery.py 2e14fb20f30c
-    download.py: components/postgresql/cloudnative-pg/archive/download.py b1722f062f85
-    replay.sh: components/postgresql/cloudnative-pg/archive/replay.sh 2d362a5b0d6e
-    virtual-hosted.ini: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
+    archive.py: components/stores/postgresql/cloudnative-pg/archive/archive.py 1ae3e529d0da
+    check_recovery.py: components/stores/postgresql/cloudnative-pg/archive/check_recovery.py 2e14fb20f30c
+    download.py: components/stores/postgresql/cloudnative-pg/archive/download.py b1722f062f85
+    replay.sh: components/stores/postgresql/cloudnative-pg/archive/replay.sh 2d362a5b0d6e
+    virtual-hosted.ini: components/stores/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
   kind: ConfigMap
   metadata:
     labels:
@@ -178,12 +178,12 @@ ConfigMap nx-persistent/nx-postgresql-archive (not in staging):
 ConfigMap nx-persistent/nx-postgresql-init (not in staging):
   apiVersion: v1
   data:
-    blockers.sql: components/store/blockers.sql fc7dcf6dff12
-    init.sql: components/postgresql/cloudnative-pg/init.sql 83b17ac41f80
-    locks.sql: components/store/locks.sql f2e0733c5413
-    ownership.sql: components/postgresql/ownership.sql abbcda0ba00d
-    sql-job.sh: components/store/sql-job.sh ccbfe052550c
-    unlogged.sql: components/store/unlogged.sql 1588ac12f497
+    blockers.sql: components/stores/common/blockers.sql fc7dcf6dff12
+    init.sql: components/stores/postgresql/cloudnative-pg/init.sql 83b17ac41f80
+    locks.sql: components/stores/common/locks.sql f2e0733c5413
+    ownership.sql: components/stores/postgresql/ownership.sql abbcda0ba00d
+    sql-job.sh: components/stores/common/sql-job.sh ccbfe052550c
+    unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
     labels:
@@ -193,56 +193,56 @@ ConfigMap nx-persistent/nx-postgresql-init (not in staging):
     namespace: nx-persistent
 ConfigMap nx-persistent/nx-postgresql-scripts:
   data.adopt-passwords.sh:
-    staging: components/postgresql/statefulset/adopt-passwords.sh 5b2420bfd711
+    staging: components/stores/postgresql/statefulset/adopt-passwords.sh 5b2420bfd711
   data.alive-replica.sh:
-    staging: components/postgresql/statefulset/alive-replica.sh 1529f9181d92
+    staging: components/stores/postgresql/statefulset/alive-replica.sh 1529f9181d92
   data.alive.sh:
-    staging: components/postgresql/statefulset/alive.sh 8877485370d8
+    staging: components/stores/postgresql/statefulset/alive.sh 8877485370d8
   data.bootstrap.sql:
-    staging: components/postgresql/statefulset/bootstrap.sql c698566b6808
+    staging: components/stores/postgresql/statefulset/bootstrap.sql c698566b6808
   data.check.sh:
-    staging: components/postgresql/statefulset/check.sh 509677d0c31b
-    other: components/postgresql/cloudnative-pg/check.sh 94e329a7e59c
+    staging: components/stores/postgresql/statefulset/check.sh 509677d0c31b
+    other: components/stores/postgresql/cloudnative-pg/check.sh 94e329a7e59c
   data.common.sh:
-    staging: components/postgresql/statefulset/common.sh c715b7c83537
-    other: components/postgresql/cloudnative-pg/common.sh faf72a43b6e4
+    staging: components/stores/postgresql/statefulset/common.sh c715b7c83537
+    other: components/stores/postgresql/cloudnative-pg/common.sh faf72a43b6e4
   data.init-primary.sh:
-    staging: components/postgresql/statefulset/init-primary.sh 3b87a5aaeeb4
+    staging: components/stores/postgresql/statefulset/init-primary.sh 3b87a5aaeeb4
   data.init-replica.sh:
-    staging: components/postgresql/statefulset/init-replica.sh fbf8f7026ba2
+    staging: components/stores/postgresql/statefulset/init-replica.sh fbf8f7026ba2
   data.ownership.sql:
-    staging: components/postgresql/ownership.sql abbcda0ba00d
+    staging: components/stores/postgresql/ownership.sql abbcda0ba00d
   data.pg_hba.conf:
-    staging: components/postgresql/statefulset/pg_hba.conf b62233d4fa9e
+    staging: components/stores/postgresql/statefulset/pg_hba.conf b62233d4fa9e
   data.prepare-replica.sh:
-    staging: components/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
+    staging: components/stores/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
   data.promote.sh:
-    staging: components/postgresql/statefulset/promote.sh 59994a722d5a
+    staging: components/stores/postgresql/statefulset/promote.sh 59994a722d5a
   data.standby.sh:
-    staging: components/postgresql/statefulset/standby.sh 2ccf6aa2d67b
+    staging: components/stores/postgresql/statefulset/standby.sh 2ccf6aa2d67b
   data.start-primary.sh:
-    staging: components/postgresql/statefulset/start-primary.sh 3114799fa148
+    staging: components/stores/postgresql/statefulset/start-primary.sh 3114799fa148
   data.start-replica.sh:
-    staging: components/postgresql/statefulset/start-replica.sh c0c83b8e8680
+    staging: components/stores/postgresql/statefulset/start-replica.sh c0c83b8e8680
   data.stop.sh:
-    staging: components/postgresql/statefulset/stop.sh 65d9bd731064
+    staging: components/stores/postgresql/statefulset/stop.sh 65d9bd731064
   data.unlogged.sql:
-    staging: components/store/unlogged.sql 1588ac12f497
+    staging: components/stores/common/unlogged.sql 1588ac12f497
   data.archive-problems.sql:
-    other: components/postgresql/cloudnative-pg/archive-problems.sql 43790c327523
+    other: components/stores/postgresql/cloudnative-pg/archive-problems.sql 43790c327523
   data.check-pooler.sh:
-    other: components/postgresql/cloudnative-pg/check-pooler.sh 40f3844698ee
+    other: components/stores/postgresql/cloudnative-pg/check-pooler.sh 40f3844698ee
   data.started.sh:
-    other: components/postgresql/cloudnative-pg/started.sh dc5c977b9858
+    other: components/stores/postgresql/cloudnative-pg/started.sh dc5c977b9858
   data.virtual-hosted.ini:
-    other: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
+    other: components/stores/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
   metadata.labels.app.kubernetes.io/name:
     staging: postgresql
 ConfigMap nx-persistent/nx-postgresql-store-check (not in staging):
   apiVersion: v1
   data:
-    check-object-store.py: components/postgresql/cloudnative-pg/check-object-store.py cdccbfab4ea7
-    virtual-hosted.ini: components/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
+    check-object-store.py: components/stores/postgresql/cloudnative-pg/check-object-store.py cdccbfab4ea7
+    virtual-hosted.ini: components/stores/postgresql/cloudnative-pg/virtual-hosted.ini eca14736fed5
   kind: ConfigMap
   metadata:
     labels:
@@ -253,13 +253,13 @@ ConfigMap nx-persistent/nx-postgresql-store-check (not in staging):
 ConfigMap nx-persistent/nx-postgresql-watchdog (not in staging):
   apiVersion: v1
   data:
-    absent-replicas.sql: components/postgresql/cloudnative-pg/watchdog/absent-replicas.sql 7b8dce8d5104
-    absent_replicas.py: components/postgresql/cloudnative-pg/watchdog/absent_replicas.py d31fd046f8d5
-    api.py: components/postgresql/cloudnative-pg/watchdog/api.py 57c65d6643f8
-    hung_primary.py: components/postgresql/cloudnative-pg/watchdog/hung_primary.py 60692263d288
-    lost_primary.py: components/postgresql/cloudnative-pg/watchdog/lost_primary.py 2d6ff6bc9eb3
-    main.py: components/postgresql/cloudnative-pg/watchdog/main.py 4ccc0677372b
-    postgres.py: components/postgresql/cloudnative-pg/watchdog/postgres.py 6064e3265911
+    absent-replicas.sql: components/stores/postgresql/cloudnative-pg/watchdog/absent-replicas.sql 7b8dce8d5104
+    absent_replicas.py: components/stores/postgresql/cloudnative-pg/watchdog/absent_replicas.py d31fd046f8d5
+    api.py: components/stores/postgresql/cloudnative-pg/watchdog/api.py 57c65d6643f8
+    hung_primary.py: components/stores/postgresql/cloudnative-pg/watchdog/hung_primary.py 60692263d288
+    lost_primary.py: components/stores/postgresql/cloudnative-pg/watchdog/lost_primary.py 2d6ff6bc9eb3
+    main.py: components/stores/postgresql/cloudnative-pg/watchdog/main.py 4ccc0677372b
+    postgres.py: components/stores/postgresql/cloudnative-pg/watchdog/postgres.py 6064e3265911
   kind: ConfigMap
   metadata:
     labels:
@@ -1273,7 +1273,7 @@ Secret nx-persistent/nx-postgresql-metrics (not in staging):
     namespace: nx-persistent
   stringData:
     secret:
-      metrics.yaml: components/postgresql/metrics.yaml 86615f5bf650
+      metrics.yaml: components/stores/postgresql/metrics.yaml 86615f5bf650
   type: Opaque
 Secret nx-persistent/nx-postgresql-replication-secret (in staging only): null
 Secret nx-persistent/nx-postgresql-superuser-secret:

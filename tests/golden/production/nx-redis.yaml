@@ -17,18 +17,18 @@ ConfigMap nx-broker/nx-redis:
 ConfigMap nx-broker/nx-redis-backup (not in staging):
   apiVersion: v1
   data:
-    common.sh: components/redis/common.sh 5c903f620015
-    download.sh: components/object-store/download.sh f46f8af2c711
-    dump.sh: components/redis/backup/dump.sh 5cbb79948e42
-    growth.lua: components/redis/backup/restore/growth.lua 066435cf4a63
-    keys.lua: components/redis/backup/restore/keys.lua 7adffdd93798
-    list.sh: components/object-store/list.sh 420ccd413642
-    measure.lua: components/redis/backup/restore/measure.lua 9cd07603d678
-    pieces.lua: components/redis/backup/restore/pieces.lua 9df2f7635ed0
-    restore.sh: components/redis/backup/restore/restore.sh 298646f61d65
-    room.awk: components/redis/backup/restore/room.awk 22e748942b03
-    upload.sh: components/object-store/upload.sh 474fcd648b24
-    write.lua: components/redis/backup/restore/write.lua 889af9ed0e63
+    common.sh: components/stores/redis/common.sh 5c903f620015
+    download.sh: components/stores/common/object-store/download.sh f46f8af2c711
+    dump.sh: components/stores/redis/backup/dump.sh 5cbb79948e42
+    growth.lua: components/stores/redis/backup/restore/growth.lua 066435cf4a63
+    keys.lua: components/stores/redis/backup/restore/keys.lua 7adffdd93798
+    list.sh: components/stores/common/object-store/list.sh 420ccd413642
+    measure.lua: components/stores/redis/backup/restore/measure.lua 9cd07603d678
+    pieces.lua: components/stores/redis/backup/restore/pieces.lua 9df2f7635ed0
+    restore.sh: components/stores/redis/backup/restore/restore.sh 298646f61d65
+    room.awk: components/stores/redis/backup/restore/room.awk 22e748942b03
+    upload.sh: components/stores/common/object-store/upload.sh 474fcd648b24
+    write.lua: components/stores/redis/backup/restore/write.lua 889af9ed0e63
   kind: ConfigMap
   metadata:
     labels:

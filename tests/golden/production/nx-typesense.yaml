@@ -1,15 +1,15 @@
 ConfigMap nx-search/nx-typesense (not in staging):
   apiVersion: v1
   data:
-    alive.sh: components/typesense/alive.sh e2f1314b81c3
-    check.sh: components/typesense/check.sh 4397cc8d8fe7
-    elect.sh: components/typesense/elect.sh ec4fcefb0b53
-    http.sh: components/typesense/http.sh 022715c2240a
+    alive.sh: components/stores/typesense/alive.sh e2f1314b81c3
+    check.sh: components/stores/typesense/check.sh 4397cc8d8fe7
+    elect.sh: components/stores/typesense/elect.sh ec4fcefb0b53
+    http.sh: components/stores/typesense/http.sh 022715c2240a
     names: |
       nx-typesense-0.nx-typesense-headless.nx-search.svc.cluster.local nx-typesense-1.nx-typesense-headless.nx-search.svc.cluster.local nx-typesense-2.nx-typesense-headless.nx-search.svc.cluster.local
-    peers.sh: components/typesense/peers.sh cbed870d6e25
-    raft.sh: components/typesense/raft.sh 64caba840d07
-    ready.sh: components/typesense/ready.sh 004e9deb2474
+    peers.sh: components/stores/typesense/peers.sh cbed870d6e25
+    raft.sh: components/stores/typesense/raft.sh 64caba840d07
+    ready.sh: components/stores/typesense/ready.sh 004e9deb2474
   kind: ConfigMap
   metadata:
     labels:
@@ -21,13 +21,13 @@ ConfigMap nx-search/nx-typesense (not in staging):
 ConfigMap nx-search/nx-typesense-backup (not in staging):
   apiVersion: v1
   data:
-    download.sh: components/object-store/download.sh f46f8af2c711
-    fetch.sh: components/typesense/backup/fetch.sh 450dc9ad11d2
-    http.sh: components/typesense/http.sh 022715c2240a
-    list.sh: components/object-store/list.sh 420ccd413642
-    restore.sh: components/typesense/backup/restore.sh b14bf029c280
-    snapshot.sh: components/typesense/backup/snapshot.sh 8db2559a1bdb
-    upload.sh: components/object-store/upload.sh 474fcd648b24
+    download.sh: components/stores/common/object-store/download.sh f46f8af2c711
+    fetch.sh: components/stores/typesense/backup/fetch.sh 450dc9ad11d2
+    http.sh: components/stores/typesense/http.sh 022715c2240a
+    list.sh: components/stores/common/object-store/list.sh 420ccd413642
+    restore.sh: components/stores/typesense/backup/restore.sh b14bf029c280
+    snapshot.sh: components/stores/typesense/backup/snapshot.sh 8db2559a1bdb
+    upload.sh: components/stores/common/object-store/upload.sh 474fcd648b24
   kind: ConfigMap
   metadata:
     labels:
@@ -38,7 +38,7 @@ ConfigMap nx-search/nx-typesense-backup (not in staging):
 ConfigMap nx-search/nx-typesense-exporter (not in staging):
   apiVersion: v1
   data:
-    blackbox.yaml: components/typesense/blackbox.yaml af2c9902b138
+    blackbox.yaml: components/stores/typesense/blackbox.yaml af2c9902b138
   kind: ConfigMap
   metadata:
     labels:

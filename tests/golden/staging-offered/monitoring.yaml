@@ -213,7 +213,7 @@ ConfigMap nx-internal/nx-alerts (not in staging):
 ConfigMap nx-internal/nx-dashboard-kafka (not in staging):
   apiVersion: v1
   data:
-    kafka.json: components/monitoring/dashboards/kafka.json de20cded18de
+    kafka.json: components/layer/monitoring/dashboards/kafka.json de20cded18de
   kind: ConfigMap
   metadata:
     annotations:
@@ -227,7 +227,7 @@ ConfigMap nx-internal/nx-dashboard-kafka (not in staging):
 ConfigMap nx-internal/nx-dashboard-overview (not in staging):
   apiVersion: v1
   data:
-    overview.json: components/monitoring/dashboards/overview.json 9da04621aecf
+    overview.json: components/layer/monitoring/dashboards/overview.json 9da04621aecf
   kind: ConfigMap
   metadata:
     annotations:
@@ -241,7 +241,7 @@ ConfigMap nx-internal/nx-dashboard-overview (not in staging):
 ConfigMap nx-internal/nx-dashboard-postgresql (not in staging):
   apiVersion: v1
   data:
-    postgresql.json: components/monitoring/dashboards/postgresql.json dee0763ea663
+    postgresql.json: components/layer/monitoring/dashboards/postgresql.json dee0763ea663
   kind: ConfigMap
   metadata:
     annotations:
@@ -255,7 +255,7 @@ ConfigMap nx-internal/nx-dashboard-postgresql (not in staging):
 ConfigMap nx-internal/nx-dashboard-redis (not in staging):
   apiVersion: v1
   data:
-    redis.json: components/monitoring/dashboards/redis.json a8a0299b7ad0
+    redis.json: components/layer/monitoring/dashboards/redis.json a8a0299b7ad0
   kind: ConfigMap
   metadata:
     annotations:
@@ -269,7 +269,7 @@ ConfigMap nx-internal/nx-dashboard-redis (not in staging):
 ConfigMap nx-internal/nx-dashboard-typesense (not in staging):
   apiVersion: v1
   data:
-    typesense.json: components/monitoring/dashboards/typesense.json 4c9ebcf678d5
+    typesense.json: components/layer/monitoring/dashboards/typesense.json 4c9ebcf678d5
   kind: ConfigMap
   metadata:
     annotations:

@@ -1,11 +1,11 @@
 ConfigMap nx-persistent/nx-postgresql-logins (not in staging):
   apiVersion: v1
   data:
-    blockers.sql: components/store/blockers.sql fc7dcf6dff12
-    locks.sql: components/store/locks.sql f2e0733c5413
-    logins.sql: components/postgresql/reconcile/logins.sql 51097836dbe7
-    sql-job.sh: components/store/sql-job.sh ccbfe052550c
-    unlogged.sql: components/store/unlogged.sql 1588ac12f497
+    blockers.sql: components/stores/common/blockers.sql fc7dcf6dff12
+    locks.sql: components/stores/common/locks.sql f2e0733c5413
+    logins.sql: components/stores/postgresql/reconcile/logins.sql 51097836dbe7
+    sql-job.sh: components/stores/common/sql-job.sh ccbfe052550c
+    unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
     labels:
@@ -16,18 +16,18 @@ ConfigMap nx-persistent/nx-postgresql-logins (not in staging):
 ConfigMap nx-persistent/nx-postgresql-reconcile (not in staging):
   apiVersion: v1
   data:
-    blockers.sql: components/store/blockers.sql fc7dcf6dff12
-    changes.sql: components/postgresql/reconcile/changes.sql d023e8bb030a
-    clients.sql: components/postgresql/reconcile/clients.sql 46a74373c782
-    extensions.sql: components/postgresql/reconcile/extensions.sql 3015635c3a1e
-    locks.sql: components/store/locks.sql f2e0733c5413
-    logins.sql: components/postgresql/reconcile/logins.sql 51097836dbe7
-    migrations.sql: components/postgresql/reconcile/migrations.sql 3ee4f56f756a
-    reconcile.sql: components/postgresql/reconcile/reconcile.sql c50c13438f9b
-    rights.sql: components/postgresql/reconcile/rights.sql cf1e05c7e8ff
-    sql-job.sh: components/store/sql-job.sh ccbfe052550c
-    timeouts.sql: components/postgresql/reconcile/timeouts.sql 01e5283977e0
-    unlogged.sql: components/store/unlogged.sql 1588ac12f497
+    blockers.sql: components/stores/common/blockers.sql fc7dcf6dff12
+    changes.sql: components/stores/postgresql/reconcile/changes.sql d023e8bb030a
+    clients.sql: components/stores/postgresql/reconcile/clients.sql 46a74373c782
+    extensions.sql: components/stores/postgresql/reconcile/extensions.sql 3015635c3a1e
+    locks.sql: components/stores/common/locks.sql f2e0733c5413
+    logins.sql: components/stores/postgresql/reconcile/logins.sql 51097836dbe7
+    migrations.sql: components/stores/postgresql/reconcile/migrations.sql 3ee4f56f756a
+    reconcile.sql: components/stores/postgresql/reconcile/reconcile.sql c50c13438f9b
+    rights.sql: components/stores/postgresql/reconcile/rights.sql cf1e05c7e8ff
+    sql-job.sh: components/stores/common/sql-job.sh ccbfe052550c
+    timeouts.sql: components/stores/postgresql/reconcile/timeouts.sql 01e5283977e0
+    unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
     labels:

@@ -137,7 +137,7 @@ ConfigMap nx-persistent/nx-pgbouncer:
 ConfigMap nx-persistent/nx-postgresql-metrics (not in staging):
   apiVersion: v1
   data:
-    metrics.yaml: components/postgresql/metrics.yaml 86615f5bf650
+    metrics.yaml: components/stores/postgresql/metrics.yaml 86615f5bf650
   kind: ConfigMap
   metadata:
     labels:
@@ -149,11 +149,11 @@ ConfigMap nx-persistent/nx-postgresql-metrics (not in staging):
 ConfigMap nx-persistent/nx-postgresql-metrics-init (not in staging):
   apiVersion: v1
   data:
-    blockers.sql: components/store/blockers.sql fc7dcf6dff12
-    locks.sql: components/store/locks.sql f2e0733c5413
-    role.sql: components/postgresql/statefulset/exporters/role.sql 30dbdcb7617a
-    sql-job.sh: components/store/sql-job.sh ccbfe052550c
-    unlogged.sql: components/store/unlogged.sql 1588ac12f497
+    blockers.sql: components/stores/common/blockers.sql fc7dcf6dff12
+    locks.sql: components/stores/common/locks.sql f2e0733c5413
+    role.sql: components/stores/postgresql/statefulset/exporters/role.sql 30dbdcb7617a
+    sql-job.sh: components/stores/common/sql-job.sh ccbfe052550c
+    unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
     labels:
@@ -163,7 +163,7 @@ ConfigMap nx-persistent/nx-postgresql-metrics-init (not in staging):
     namespace: nx-persistent
 ConfigMap nx-persistent/nx-postgresql-scripts:
   data.pg_hba-tls.conf:
-    other: components/postgresql/statefulset/pg_hba-tls.conf 023b2a3bd72b
+    other: components/stores/postgresql/statefulset/pg_hba-tls.conf 023b2a3bd72b
 Deployment nx-persistent/nx-pgbouncer:
   spec.template.metadata.annotations.checksum/files:
     staging: baf05cea38a043b4ec9c2c0c8bc1e4518e4c9f893d36eca2d944a0ee4bf3e0d5

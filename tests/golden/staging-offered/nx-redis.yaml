@@ -1,9 +1,9 @@
 ConfigMap nx-broker/nx-redis-logins (not in staging):
   apiVersion: v1
   data:
-    apply-logins.sh: components/redis/logins/apply-logins.sh 000bdfcaf068
-    common.sh: components/redis/common.sh 5c903f620015
-    logins.sh: components/redis/logins/logins.sh 0629a4a0cd71
+    apply-logins.sh: components/stores/redis/logins/apply-logins.sh 000bdfcaf068
+    common.sh: components/stores/redis/common.sh 5c903f620015
+    logins.sh: components/stores/redis/logins/logins.sh 0629a4a0cd71
   kind: ConfigMap
   metadata:
     labels:

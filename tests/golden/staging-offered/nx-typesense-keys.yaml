@@ -1,7 +1,7 @@
 ConfigMap nx-search/nx-typesense-keys (not in staging):
   apiVersion: v1
   data:
-    keys.mjs: components/typesense/keys/keys.mjs f562e1ed669c
+    keys.mjs: components/stores/typesense/keys/keys.mjs f562e1ed669c
   kind: ConfigMap
   metadata:
     labels:

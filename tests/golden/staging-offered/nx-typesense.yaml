@@ -1,7 +1,7 @@
 ConfigMap nx-search/nx-typesense-exporter (not in staging):
   apiVersion: v1
   data:
-    blackbox.yaml: components/typesense/blackbox.yaml af2c9902b138
+    blackbox.yaml: components/stores/typesense/blackbox.yaml af2c9902b138
   kind: ConfigMap
   metadata:
     labels:

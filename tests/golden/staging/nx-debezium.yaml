@@ -1,40 +1,40 @@
 ConfigMap nx-persistent/nx-postgresql-cdc-init:
   apiVersion: v1
   data:
-    blockers.sql: components/store/blockers.sql fc7dcf6dff12
-    catalog.sql: components/debezium/capture/catalog.sql 660d0d42c848
-    cdc.sql: components/debezium/capture/cdc.sql 9ab860e3e408
-    connector-caches.sql: components/debezium/capture/connector-caches.sql 562269ebf3cf
-    declaration.sql: components/debezium/capture/declaration.sql 0c732253d99c
-    dispatcher.sql: components/debezium/capture/dispatcher.sql cbeeecf0c6d1
-    existing-tables.sql: components/debezium/capture/existing-tables.sql e26f0a2c9aaf
-    follow.sql: components/debezium/capture/follow.sql a1c1c4238fb5
-    freshness.sql: components/debezium/capture/freshness.sql cac243cbb43e
-    gaps.sql: components/debezium/capture/gaps.sql 733aef91c85e
-    heartbeat.sql: components/debezium/capture/heartbeat.sql 9d123049c67b
-    known-tables.sql: components/debezium/capture/known-tables.sql da6fe5f6b067
-    limits.sql: components/debezium/capture/limits.sql 641957c63395
-    locks.sql: components/store/locks.sql f2e0733c5413
-    lost-worker.sql: components/debezium/capture/lost-worker.sql a93aaa40576f
-    messages.sql: components/debezium/capture/messages.sql 4116e672edda
-    notices.sql: components/debezium/capture/notices.sql fe3ea173a9a7
-    obstacles.sql: components/debezium/capture/obstacles.sql 0cf69154145d
-    problems.sql: components/debezium/capture/problems.sql ff738b998ac0
-    publication.sql: components/debezium/capture/publication.sql 6356f40621f9
-    read-rights.sql: components/debezium/capture/read-rights.sql b838d211c007
-    replica-identity.sql: components/debezium/capture/replica-identity.sql 8584bbde62af
-    requests.sql: components/debezium/capture/requests.sql 38a7e8b38a17
-    returned-schemas.sql: components/debezium/capture/returned-schemas.sql ec1b2c2af32e
-    shape.sql: components/debezium/capture/shape.sql eb639a6bf04a
-    signals.sql: components/debezium/capture/signals.sql e04ba9b6fc0d
-    sql-job.sh: components/store/sql-job.sh ccbfe052550c
-    stale-slot.sql: components/debezium/capture/stale-slot.sql 188d0c8e31c5
-    statement-text.sql: components/debezium/capture/statement-text.sql d9a35f6f5665
-    topic-names.sql: components/debezium/capture/topic-names.sql 7643a868702a
-    types.sql: components/debezium/capture/types.sql 5f8dfe966481
-    unlogged.sql: components/store/unlogged.sql 1588ac12f497
-    upgrade-state.sql: components/debezium/capture/upgrade-state.sql aa52f462f758
-    upgrade-tables.sql: components/debezium/capture/upgrade-tables.sql 055880069fb9
+    blockers.sql: components/stores/common/blockers.sql fc7dcf6dff12
+    catalog.sql: components/stores/debezium/capture/catalog.sql 660d0d42c848
+    cdc.sql: components/stores/debezium/capture/cdc.sql 9ab860e3e408
+    connector-caches.sql: components/stores/debezium/capture/connector-caches.sql 562269ebf3cf
+    declaration.sql: components/stores/debezium/capture/declaration.sql 0c732253d99c
+    dispatcher.sql: components/stores/debezium/capture/dispatcher.sql cbeeecf0c6d1
+    existing-tables.sql: components/stores/debezium/capture/existing-tables.sql e26f0a2c9aaf
+    follow.sql: components/stores/debezium/capture/follow.sql a1c1c4238fb5
+    freshness.sql: components/stores/debezium/capture/freshness.sql cac243cbb43e
+    gaps.sql: components/stores/debezium/capture/gaps.sql 733aef91c85e
+    heartbeat.sql: components/stores/debezium/capture/heartbeat.sql 9d123049c67b
+    known-tables.sql: components/stores/debezium/capture/known-tables.sql da6fe5f6b067
+    limits.sql: components/stores/debezium/capture/limits.sql 641957c63395
+    locks.sql: components/stores/common/locks.sql f2e0733c5413
+    lost-worker.sql: components/stores/debezium/capture/lost-worker.sql a93aaa40576f
+    messages.sql: components/stores/debezium/capture/messages.sql 4116e672edda
+    notices.sql: components/stores/debezium/capture/notices.sql fe3ea173a9a7
+    obstacles.sql: components/stores/debezium/capture/obstacles.sql 0cf69154145d
+    problems.sql: components/stores/debezium/capture/problems.sql ff738b998ac0
+    publication.sql: components/stores/debezium/capture/publication.sql 6356f40621f9
+    read-rights.sql: components/stores/debezium/capture/read-rights.sql b838d211c007
+    replica-identity.sql: components/stores/debezium/capture/replica-identity.sql 8584bbde62af
+    requests.sql: components/stores/debezium/capture/requests.sql 38a7e8b38a17
+    returned-schemas.sql: components/stores/debezium/capture/returned-schemas.sql ec1b2c2af32e
+    shape.sql: components/stores/debezium/capture/shape.sql eb639a6bf04a
+    signals.sql: components/stores/debezium/capture/signals.sql e04ba9b6fc0d
+    sql-job.sh: components/stores/common/sql-job.sh ccbfe052550c
+    stale-slot.sql: components/stores/debezium/capture/stale-slot.sql 188d0c8e31c5
+    statement-text.sql: components/stores/debezium/capture/statement-text.sql d9a35f6f5665
+    topic-names.sql: components/stores/debezium/capture/topic-names.sql 7643a868702a
+    types.sql: components/stores/debezium/capture/types.sql 5f8dfe966481
+    unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
+    upgrade-state.sql: components/stores/debezium/capture/upgrade-state.sql aa52f462f758
+    upgrade-tables.sql: components/stores/debezium/capture/upgrade-tables.sql 055880069fb9
   kind: ConfigMap
   metadata:
     labels:
@@ -45,7 +45,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
 ConfigMap nx-search/nx-debezium:
   apiVersion: v1
   data:
-    check.sh: components/debezium/check.sh 1b2379949b08
+    check.sh: components/stores/debezium/check.sh 1b2379949b08
     connect-distributed.properties: |
       # Configures a Kafka Connect worker. The worker reads secrets from files when it needs them, so no configuration contains a secret.
       config.providers=env,secret
@@ -180,13 +180,13 @@ ConfigMap nx-search/nx-debezium:
         "topic.creation.default.compression.type": "producer",
         "poll.interval.ms": "50"
       }
-    health.sh: components/debezium/health.sh d1321b2035e9
-    log4j.properties: components/debezium/log4j.properties 722b04bb0ed7
-    probe.sh: components/debezium/probe.sh df469098ef63
-    ready.sh: components/debezium/ready.sh 32c4f20cce50
-    register.sh: components/debezium/register.sh ea3d3ce1bd0e
-    restart-failed.sh: components/debezium/restart-failed.sh 53677cce9ab9
-    start.sh: components/debezium/start.sh 6053574fdd84
+    health.sh: components/stores/debezium/health.sh d1321b2035e9
+    log4j.properties: components/stores/debezium/log4j.properties 722b04bb0ed7
+    probe.sh: components/stores/debezium/probe.sh df469098ef63
+    ready.sh: components/stores/debezium/ready.sh 32c4f20cce50
+    register.sh: components/stores/debezium/register.sh ea3d3ce1bd0e
+    restart-failed.sh: components/stores/debezium/restart-failed.sh 53677cce9ab9
+    start.sh: components/stores/debezium/start.sh 6053574fdd84
   kind: ConfigMap
   metadata:
     labels:

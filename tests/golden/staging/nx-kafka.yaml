@@ -1,12 +1,12 @@
 ConfigMap nx-broker/nx-kafka:
   apiVersion: v1
   data:
-    check.sh: components/kafka/statefulset/check.sh 985f4c270178
+    check.sh: components/stores/kafka/statefulset/check.sh 985f4c270178
     cluster-id: AAAAAAAAQACAAAAAAAAAAA
-    init.sh: components/kafka/statefulset/init.sh b75e7f4d04bb
-    log4j2.yaml: components/kafka/statefulset/log4j2.yaml 2e43c874fa2f
-    quorum.sh: components/kafka/statefulset/quorum.sh 766b8199cc18
-    replication.sh: components/kafka/statefulset/replication.sh 6fcf59a06234
+    init.sh: components/stores/kafka/statefulset/init.sh b75e7f4d04bb
+    log4j2.yaml: components/stores/kafka/statefulset/log4j2.yaml 2e43c874fa2f
+    quorum.sh: components/stores/kafka/statefulset/quorum.sh 766b8199cc18
+    replication.sh: components/stores/kafka/statefulset/replication.sh 6fcf59a06234
     server.properties: |
       # Common to all brokers; init.sh adds the properties of each broker.
 
@@ -50,10 +50,10 @@ ConfigMap nx-broker/nx-kafka:
 
       # Topics are declared, or created explicitly
       auto.create.topics.enable=false
-    stop.sh: components/kafka/statefulset/stop.sh 9bdeda93e174
-    tool.sh: components/kafka/statefulset/tool.sh 2fd6a6ecb52f
-    topics.sh: components/kafka/statefulset/topics.sh 32f26584bb20
-    users.sh: components/kafka/statefulset/users.sh d714e45986d9
+    stop.sh: components/stores/kafka/statefulset/stop.sh 9bdeda93e174
+    tool.sh: components/stores/kafka/statefulset/tool.sh 2fd6a6ecb52f
+    topics.sh: components/stores/kafka/statefulset/topics.sh 32f26584bb20
+    users.sh: components/stores/kafka/statefulset/users.sh d714e45986d9
   kind: ConfigMap
   metadata:
     labels:
@@ -256,7 +256,7 @@ Secret nx-broker/nx-kafka-jaas:
     namespace: nx-broker
   stringData:
     secret:
-      kafka_server_jaas.conf: components/kafka/statefulset/kafka_server_jaas.conf c0618315ad4a
+      kafka_server_jaas.conf: components/stores/kafka/statefulset/kafka_server_jaas.conf c0618315ad4a
   type: Opaque
 Secret nx-broker/nx-kafka-scram-init:
   apiVersion: v1

@@ -1,9 +1,9 @@
 ConfigMap nx-persistent/nx-pgbouncer:
   apiVersion: v1
   data:
-    check.sh: components/postgresql/statefulset/pooler/check.sh 87fabfa1eebf
-    login.sh: components/postgresql/statefulset/pooler/login.sh a6c19ad09e09
-    logs-in.sh: components/postgresql/statefulset/pooler/logs-in.sh c2fc707b3674
+    check.sh: components/stores/postgresql/statefulset/pooler/check.sh 87fabfa1eebf
+    login.sh: components/stores/postgresql/statefulset/pooler/login.sh a6c19ad09e09
+    logs-in.sh: components/stores/postgresql/statefulset/pooler/logs-in.sh c2fc707b3674
     pgbouncer.ini: |
       [databases]
       nx_seller_core = host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 dbname=nx_seller_core
@@ -66,9 +66,9 @@ ConfigMap nx-persistent/nx-pgbouncer:
       ; Probes connect every few seconds.
       log_connections = 0
       log_disconnections = 0
-    start.sh: components/postgresql/statefulset/pooler/start.sh cacdbaa69909
-    stop.sh: components/postgresql/statefulset/pooler/stop.sh cdf36f1a5934
-    write-userlist.sh: components/postgresql/statefulset/pooler/write-userlist.sh d01d57a41eee
+    start.sh: components/stores/postgresql/statefulset/pooler/start.sh cacdbaa69909
+    stop.sh: components/stores/postgresql/statefulset/pooler/stop.sh cdf36f1a5934
+    write-userlist.sh: components/stores/postgresql/statefulset/pooler/write-userlist.sh d01d57a41eee
   kind: ConfigMap
   metadata:
     labels:
@@ -80,24 +80,24 @@ ConfigMap nx-persistent/nx-pgbouncer:
 ConfigMap nx-persistent/nx-postgresql-scripts:
   apiVersion: v1
   data:
-    adopt-passwords.sh: components/postgresql/statefulset/adopt-passwords.sh 5b2420bfd711
-    alive-replica.sh: components/postgresql/statefulset/alive-replica.sh 1529f9181d92
-    alive.sh: components/postgresql/statefulset/alive.sh 8877485370d8
-    bootstrap.sql: components/postgresql/statefulset/bootstrap.sql c698566b6808
-    check.sh: components/postgresql/statefulset/check.sh 509677d0c31b
-    common.sh: components/postgresql/statefulset/common.sh c715b7c83537
-    init-primary.sh: components/postgresql/statefulset/init-primary.sh 3b87a5aaeeb4
-    init-replica.sh: components/postgresql/statefulset/init-replica.sh fbf8f7026ba2
-    ownership.sql: components/postgresql/ownership.sql abbcda0ba00d
-    pg_hba.conf: components/postgresql/statefulset/pg_hba.conf b62233d4fa9e
-    prepare-replica.sh: components/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
-    primary-problems.sql: components/postgresql/primary-problems.sql 04ec16568f2f
-    promote.sh: components/postgresql/statefulset/promote.sh 59994a722d5a
-    standby.sh: components/postgresql/statefulset/standby.sh 2ccf6aa2d67b
-    start-primary.sh: components/postgresql/statefulset/start-primary.sh 3114799fa148
-    start-replica.sh: components/postgresql/statefulset/start-replica.sh c0c83b8e8680
-    stop.sh: components/postgresql/statefulset/stop.sh 65d9bd731064
-    unlogged.sql: components/store/unlogged.sql 1588ac12f497
+    adopt-passwords.sh: components/stores/postgresql/statefulset/adopt-passwords.sh 5b2420bfd711
+    alive-replica.sh: components/stores/postgresql/statefulset/alive-replica.sh 1529f9181d92
+    alive.sh: components/stores/postgresql/statefulset/alive.sh 8877485370d8
+    bootstrap.sql: components/stores/postgresql/statefulset/bootstrap.sql c698566b6808
+    check.sh: components/stores/postgresql/statefulset/check.sh 509677d0c31b
+    common.sh: components/stores/postgresql/statefulset/common.sh c715b7c83537
+    init-primary.sh: components/stores/postgresql/statefulset/init-primary.sh 3b87a5aaeeb4
+    init-replica.sh: components/stores/postgresql/statefulset/init-replica.sh fbf8f7026ba2
+    ownership.sql: components/stores/postgresql/ownership.sql abbcda0ba00d
+    pg_hba.conf: components/stores/postgresql/statefulset/pg_hba.conf b62233d4fa9e
+    prepare-replica.sh: components/stores/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
+    primary-problems.sql: components/stores/postgresql/primary-problems.sql 04ec16568f2f
+    promote.sh: components/stores/postgresql/statefulset/promote.sh 59994a722d5a
+    standby.sh: components/stores/postgresql/statefulset/standby.sh 2ccf6aa2d67b
+    start-primary.sh: components/stores/postgresql/statefulset/start-primary.sh 3114799fa148
+    start-replica.sh: components/stores/postgresql/statefulset/start-replica.sh c0c83b8e8680
+    stop.sh: components/stores/postgresql/statefulset/stop.sh 65d9bd731064
+    unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
     labels:

@@ -1,33 +1,33 @@
 ConfigMap nx-broker/nx-redis:
   apiVersion: v1
   data:
-    alive.sh: components/redis/node/alive.sh 41ee93519f03
-    check.awk: components/redis/admin/check.awk dcb568200551
-    check.sh: components/redis/admin/check.sh bd55d7bcb334
-    cluster-init.sh: components/redis/job/cluster-init.sh 7958a2b17c0b
-    cluster.sh: components/redis/plan/cluster.sh 0b11a0bc79a4
-    common.sh: components/redis/common.sh 5c903f620015
-    configure.sh: components/redis/admin/configure.sh 7a613721432c
+    alive.sh: components/stores/redis/node/alive.sh 41ee93519f03
+    check.awk: components/stores/redis/admin/check.awk dcb568200551
+    check.sh: components/stores/redis/admin/check.sh bd55d7bcb334
+    cluster-init.sh: components/stores/redis/job/cluster-init.sh 7958a2b17c0b
+    cluster.sh: components/stores/redis/plan/cluster.sh 0b11a0bc79a4
+    common.sh: components/stores/redis/common.sh 5c903f620015
+    configure.sh: components/stores/redis/admin/configure.sh 7a613721432c
     hosts: |
       nx-redis-0.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-1.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-2.nx-redis-headless.nx-broker.svc.cluster.local
-    logins.sh: components/redis/logins/logins.sh 0629a4a0cd71
+    logins.sh: components/stores/redis/logins/logins.sh 0629a4a0cd71
     masters: |
       3
     min-replicas-to-write: |
       0
-    node.sh: components/redis/node/node.sh d11ef5af41f3
-    placement.awk: components/redis/plan/placement.awk a9e6fc8a1e7f
-    plan-cluster.awk: components/redis/plan/plan-cluster.awk 4b34c0ecba15
-    ready.sh: components/redis/node/ready.sh 485cc553aba4
-    rejoin.sh: components/redis/node/rejoin.sh 1dcb37329db5
+    node.sh: components/stores/redis/node/node.sh d11ef5af41f3
+    placement.awk: components/stores/redis/plan/placement.awk a9e6fc8a1e7f
+    plan-cluster.awk: components/stores/redis/plan/plan-cluster.awk 4b34c0ecba15
+    ready.sh: components/stores/redis/node/ready.sh 485cc553aba4
+    rejoin.sh: components/stores/redis/node/rejoin.sh 1dcb37329db5
     replicas-per-master: |
       0
-    spread.sh: components/redis/node/spread.sh 2b864e9ef928
-    start.sh: components/redis/node/start.sh 09856ea6ecb6
-    stop.sh: components/redis/node/stop.sh 64b472eb9a25
-    take-over.sh: components/redis/admin/take-over.sh 3fc4c30dc75c
-    tend.awk: components/redis/node/tend.awk ac6dcce0b818
-    tend.sh: components/redis/node/tend.sh ee5bb7de915b
+    spread.sh: components/stores/redis/node/spread.sh 2b864e9ef928
+    start.sh: components/stores/redis/node/start.sh 09856ea6ecb6
+    stop.sh: components/stores/redis/node/stop.sh 64b472eb9a25
+    take-over.sh: components/stores/redis/admin/take-over.sh 3fc4c30dc75c
+    tend.awk: components/stores/redis/node/tend.awk ac6dcce0b818
+    tend.sh: components/stores/redis/node/tend.sh ee5bb7de915b
   kind: ConfigMap
   metadata:
     labels:

@@ -2,7 +2,7 @@
 import { expect, test } from "@jest/globals";
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { databaseCheck } from "../../../components/debezium/capture/pods.ts";
+import { databaseCheck } from "../../../components/stores/debezium/capture/pods.ts";
 import { generalKind } from "../../../tools/launcher/status/headlines.ts";
 import { problemFrom } from "../../../tools/launcher/status/messages.ts";
 import { summary } from "../../../tools/launcher/status/summary.ts";

@@ -1,6 +1,6 @@
 import { cacheDirectory } from "../../../tools/launcher/cache-directory.ts";
 import { buildCli, findCli } from "../../../tools/launcher/pulumi/cli.ts";
-import { silentReporter } from "../../unit/silent-reporter.ts";
+import { silentReporter } from "../../support/silent-reporter.ts";
 
 /** Directory of the Pulumi CLI that the launcher would use. */
 export async function cliDirectory(): Promise<string> {

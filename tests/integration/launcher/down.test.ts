@@ -1,6 +1,6 @@
 import { existsSync, renameSync } from "node:fs";
 import path from "node:path";
-import { ProjectCopy } from "../../unit/launcher/project-copy.ts";
+import { ProjectCopy } from "../../support/project-copy.ts";
 
 let copy: ProjectCopy;
 

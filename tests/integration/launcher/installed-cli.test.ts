@@ -4,7 +4,7 @@ import path from "node:path";
 import { afterAll, expect, jest, test } from "@jest/globals";
 import { cacheDirectory } from "../../../tools/launcher/cache-directory.ts";
 import { findCli } from "../../../tools/launcher/pulumi/cli.ts";
-import { silentReporter } from "../../unit/silent-reporter.ts";
+import { silentReporter } from "../../support/silent-reporter.ts";
 import { cliDirectory } from "./cli-directory.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "bana-pulumi-home-"));

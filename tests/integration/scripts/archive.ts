@@ -8,8 +8,8 @@ import { assemble } from "../../../tools/local/artifacts/rootfs.ts";
 import { barmanCloudSidecar } from "../../../tools/local/images/barman-cloud.ts";
 import { cloudNativePgPostgresql } from "../../../tools/local/images/cloudnative-pg.ts";
 import { PATH } from "../../../tools/local/images/image.ts";
-import { ObjectStore } from "./object-store.ts";
-import type { CommandResult } from "./server.ts";
+import { ObjectStore } from "../../support/servers/object-store.ts";
+import type { CommandResult } from "../../support/servers/server.ts";
 
 const [sidecar, server] = [barmanCloudSidecar.filesystem, cloudNativePgPostgresql.filesystem];
 /** Both images in one, so that the server can call Barman as its plugin would. */
@@ -22,7 +22,7 @@ const filesystem: typeof server = {
   }),
 };
 const image = { cacheDir: cacheDirectory(), name: "archive-root", inputs: filesystem as Inputs };
-const component = path.resolve(import.meta.dirname, "../../../components/postgresql/cloudnative-pg/archive");
+const component = path.resolve(import.meta.dirname, "../../../components/stores/postgresql/cloudnative-pg/archive");
 
 /** A real PostgreSQL archive in a real S3 server, and the programs of the pods that read it. */
 export class Archive {

@@ -1,11 +1,11 @@
 /** kafka.enforceClientRights, turned on in a cluster that runs. */
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
-import { aclFiles } from "../../../components/kafka/statefulset/acls.ts";
-import { loginModule, mechanism } from "../../../components/kafka/user.ts";
+import { aclFiles } from "../../../components/stores/kafka/statefulset/acls.ts";
+import { loginModule, mechanism } from "../../../components/stores/kafka/user.ts";
 import { clientsOf } from "../../../components/settings/clients.ts";
 import { kafka } from "../../../tools/local/images/kafka.ts";
-import { eventually } from "../../e2e/support/eventually.ts";
-import { settingsWith } from "../../unit/program/preflight.ts";
+import { eventually } from "../../support/eventually.ts";
+import { settingsWith } from "../../support/preflight.ts";
 import { Brokers } from "./brokers.ts";
 import { Container } from "./container.ts";
 

@@ -1,13 +1,13 @@
 import { expect } from "@jest/globals";
 import { readdirSync } from "node:fs";
 import path from "node:path";
-import { commonProperties } from "../../../components/kafka/statefulset/pods.ts";
-import { readFiles, type Files } from "../../../components/kubernetes/config-files.ts";
+import { commonProperties } from "../../../components/stores/kafka/statefulset/pods.ts";
+import { readFiles, type Files } from "../../../components/kubernetes/objects/config-files.ts";
 import type { KafkaSettings } from "../../../components/settings/index.ts";
-import { eventually } from "../../e2e/support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import type { Container, Started } from "./container.ts";
 
-const folder = path.resolve(import.meta.dirname, "../../../components/kafka/statefulset");
+const folder = path.resolve(import.meta.dirname, "../../../components/stores/kafka/statefulset");
 const scripts = readFiles(folder, readdirSync(folder));
 const nodes = [0, 1, 2];
 const listeners = ["INTERNAL", "CLIENT", "CONTROLLER"] as const;

@@ -7,7 +7,7 @@ import { cacheDirectory } from "../../../tools/launcher/cache-directory.ts";
 import { cached, type Inputs } from "../../../tools/local/artifacts/cache.ts";
 import { assemble, projectInputs } from "../../../tools/local/artifacts/rootfs.ts";
 import type { Image } from "../../../tools/local/images/image.ts";
-import type { CommandResult } from "./server.ts";
+import type { CommandResult } from "../../support/servers/server.ts";
 
 type Texts = Readonly<Record<string, string>>;
 

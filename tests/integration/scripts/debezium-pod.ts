@@ -8,7 +8,7 @@ import { text } from "node:stream/consumers";
 import { address, ConnectWorker, statusOf } from "./connect-worker.ts";
 
 /** The folder of Debezium's scripts. */
-export const scripts = path.resolve(import.meta.dirname, "../../../components/debezium");
+export const scripts = path.resolve(import.meta.dirname, "../../../components/stores/debezium");
 /** Requests to the worker. */
 export const connector = "/connectors/nx-debezium";
 export const status = `GET ${connector}/status`;

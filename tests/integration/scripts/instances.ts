@@ -1,10 +1,10 @@
 import { appendFileSync, chmodSync, cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { scripts, Server, type CommandResult } from "./server.ts";
+import { scripts, Server, type CommandResult } from "../../support/servers/server.ts";
 
 cpSync(
-  path.resolve(import.meta.dirname, "../../../components/postgresql/cloudnative-pg"),
+  path.resolve(import.meta.dirname, "../../../components/stores/postgresql/cloudnative-pg"),
   path.join(scripts, "cloudnative-pg"),
   { recursive: true },
 );

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from "@jest/globals";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { kafkaTransport } from "../../../components/kafka/statefulset/transport.ts";
+import { kafkaTransport } from "../../../components/stores/kafka/statefulset/transport.ts";
 import { at, calls, run, stub } from "./kafka-stubs.ts";
 
 describe("a broker's pod", () => {

@@ -5,7 +5,7 @@ import type { Server } from "node:net";
 import path from "node:path";
 import { type Cluster, metadata, type Partition } from "./kafka-metadata.ts";
 
-const script = path.resolve(import.meta.dirname, "../../../components/kafka/statefulset/replication.sh");
+const script = path.resolve(import.meta.dirname, "../../../components/stores/kafka/statefulset/replication.sh");
 
 const request = Buffer.from("0000000e000300010000" + "0000" + "ffff" + "ffffffff", "hex");
 

@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import path from "node:path";
 
-const scripts = path.resolve(import.meta.dirname, "../../../components/kafka/statefulset");
+const scripts = path.resolve(import.meta.dirname, "../../../components/stores/kafka/statefulset");
 let folder: string;
 export const at = (...parts: readonly string[]) => path.join(folder, ...parts);
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { Pair, scripts } from "./server.ts";
+import { Pair, scripts } from "../../support/servers/server.ts";
 
 const script = readFileSync(
   path.resolve(import.meta.dirname, "../../../tools/launcher/backups/last-commit.sh"),

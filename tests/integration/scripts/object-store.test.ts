@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";
-import { ObjectStore } from "./object-store.ts";
+import { ObjectStore } from "../../support/servers/object-store.ts";
 
 /** Older than the retention. */
 const old = "20200101T030000Z";

@@ -1,16 +1,16 @@
 /** The configuration of PgBouncer in both implementations of PostgreSQL. */
 import { readdirSync } from "node:fs";
 import path from "node:path";
-import { readFiles } from "../../../components/kubernetes/config-files.ts";
-import { poolerSpec } from "../../../components/postgresql/cloudnative-pg/pooler.ts";
-import { iniFile } from "../../../components/postgresql/statefulset/pooler/pods.ts";
-import { postgresqlTransport } from "../../../components/postgresql/transport.ts";
+import { readFiles } from "../../../components/kubernetes/objects/config-files.ts";
+import { poolerSpec } from "../../../components/stores/postgresql/cloudnative-pg/pooler.ts";
+import { iniFile } from "../../../components/stores/postgresql/statefulset/pooler/pods.ts";
+import { postgresqlTransport } from "../../../components/stores/postgresql/transport.ts";
 import type { Settings } from "../../../components/settings/index.ts";
 import { rolePools } from "../../../components/settings/pooled-connections.ts";
 import type { Container } from "./container.ts";
 import { application } from "./reconciled.ts";
 
-const folder = path.resolve(import.meta.dirname, "../../../components/postgresql/statefulset/pooler");
+const folder = path.resolve(import.meta.dirname, "../../../components/stores/postgresql/statefulset/pooler");
 const files = readFiles(folder, readdirSync(folder));
 
 export const onStatefulSets = (settings: Settings): string =>

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { readFileSync, writeFileSync } from "node:fs";
-import { eventually } from "../../e2e/support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { ApiServer } from "./api-server.ts";
 import { Instances, type Instance } from "./instances.ts";
-import { scripts } from "./server.ts";
+import { scripts } from "../../support/servers/server.ts";
 import { Watchdog } from "./watchdog.ts";
 
 const port = 25471;

@@ -2,7 +2,7 @@
 import { beforeAll, beforeEach, expect, test } from "@jest/globals";
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { blocksOf } from "../../e2e/support/page.ts";
+import { blocksOf } from "../../support/page.ts";
 import { application, database, reconciledPrimary, reports } from "./reconciled.ts";
 
 const { primary, reconcile, apply, as } = reconciledPrimary(25496);

@@ -1,7 +1,7 @@
 /** The commands of docs/logins.md that dump and restore the database with the application's login. */
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
-import { blocksOf } from "../../e2e/support/page.ts";
-import "./server.ts";
+import { blocksOf } from "../../support/page.ts";
+import "../../support/servers/server.ts";
 import { application, WholeDatabase } from "./whole-database.ts";
 
 const database = new WholeDatabase(26108);

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "@jest/globals";
 import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { once } from "node:events";
-import { eventually } from "../../e2e/support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { ApiServer, type Answer, type ApiRequest } from "./api-server.ts";
 import { Instances } from "./instances.ts";
 import { clusters, pods, Watchdog } from "./watchdog.ts";

@@ -1,8 +1,8 @@
 /** The triggers and Jobs of ownership, clients' rights and search, beside the application's migrations. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "@jest/globals";
 import type pg from "pg";
-import type { RunningJob } from "./server.ts";
-import "./server.ts";
+import type { RunningJob } from "../../support/servers/server.ts";
+import "../../support/servers/server.ts";
 import { application, succeeded, WholeDatabase } from "./whole-database.ts";
 
 const database = new WholeDatabase(26104);

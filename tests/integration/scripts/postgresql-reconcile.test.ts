@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, test } from "@jest/globals";
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { scramVerifier } from "../../../components/postgresql/reconcile/verifier.ts";
+import { scramVerifier } from "../../../components/stores/postgresql/reconcile/verifier.ts";
 import { application, reconciledPrimary, reports } from "./reconciled.ts";
-import { scripts } from "./server.ts";
+import { scripts } from "../../support/servers/server.ts";
 
 const { primary, reconcile, apply, as } = reconciledPrimary(25492);
 

@@ -1,8 +1,8 @@
 import { expect, test } from "@jest/globals";
-import { asArguments } from "../../../components/postgresql/parameters.ts";
-import { postgresqlTrial } from "../../../components/postgresql/trial.ts";
+import { asArguments } from "../../../components/stores/postgresql/parameters.ts";
+import { postgresqlTrial } from "../../../components/stores/postgresql/trial.ts";
 import { postgresql } from "../../../tools/local/images/postgresql.ts";
-import { settingsWith } from "../../unit/program/preflight.ts";
+import { settingsWith } from "../../support/preflight.ts";
 import { Container } from "./container.ts";
 
 type Parameters = Record<string, string>;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from "@jest/globals";
-import { eventually } from "../../e2e/support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { ApiServer } from "./api-server.ts";
 import type { Answer, ApiRequest } from "./api-server.ts";
 import { answering, deleting, hanging, recorded } from "./recorded-failovers.ts";

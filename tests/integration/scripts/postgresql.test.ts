@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { appendFileSync, existsSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { Pair, contentOf, entries, scripts } from "./server.ts";
+import { Pair, contentOf, entries, scripts } from "../../support/servers/server.ts";
 
 const parameters = {
   wal_level: "logical",

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { spawnSync } from "node:child_process";
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { Pair, scripts } from "./server.ts";
-import type { Server } from "./server.ts";
+import { Pair, scripts } from "../../support/servers/server.ts";
+import type { Server } from "../../support/servers/server.ts";
 
 const options = (own: Readonly<Record<string, string>> = {}) =>
   Object.entries({

@@ -2,14 +2,16 @@
 import { afterAll, beforeAll, expect } from "@jest/globals";
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { declaration } from "../../../components/postgresql/reconcile/reconcile.ts";
-import { scramVerifier } from "../../../components/postgresql/reconcile/verifier.ts";
+import { declaration } from "../../../components/stores/postgresql/reconcile/reconcile.ts";
+import { scramVerifier } from "../../../components/stores/postgresql/reconcile/verifier.ts";
 import { clientsOf } from "../../../components/settings/clients.ts";
 import { settingsSchema } from "../../../components/settings/schema.ts";
-import { Pair, scripts, type CommandResult } from "./server.ts";
+import { Pair, scripts, type CommandResult } from "../../support/servers/server.ts";
 
 const folder = path.join(scripts, "reconcile");
-cpSync(path.resolve(import.meta.dirname, "../../../components/postgresql/reconcile"), folder, { recursive: true });
+cpSync(path.resolve(import.meta.dirname, "../../../components/stores/postgresql/reconcile"), folder, {
+  recursive: true,
+});
 export const database = "nx_seller_core";
 export const application = "nx_seller_operator";
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from "@jest/globals";
-import { eventually } from "../../e2e/support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { RedisNodes } from "./redis-nodes.ts";
 import { redisPrograms } from "./redis-programs.ts";
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from "@jest/globals";
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 
-const script = path.resolve(import.meta.dirname, "../../../components/redis/admin/check.awk");
+const script = path.resolve(import.meta.dirname, "../../../components/stores/redis/admin/check.awk");
 const host = (n: number) => `nx-redis-${String(n)}.headless`;
 const slots = ["0-5461", "5462-10923", "10924-16383"];
 

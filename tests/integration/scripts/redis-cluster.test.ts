@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "@jest/globals";
 import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
-import { eventually } from "../../e2e/support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { RedisNodes } from "./redis-nodes.ts";
 import type { Seen } from "./redis-nodes.ts";
 import { redisPrograms } from "./redis-programs.ts";

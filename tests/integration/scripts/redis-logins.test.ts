@@ -3,8 +3,8 @@ import { createAdapter } from "@socket.io/redis-adapter";
 import { Redis } from "ioredis";
 import { Server } from "socket.io";
 import { io } from "socket.io-client";
-import { sha256 } from "../../../components/passwords/digest.ts";
-import { clientPermissions } from "../../../components/redis/logins/logins.ts";
+import { sha256 } from "../../../components/stores/common/passwords/digest.ts";
+import { clientPermissions } from "../../../components/stores/redis/logins/logins.ts";
 import { RedisNodes } from "./redis-nodes.ts";
 import { redisPrograms } from "./redis-programs.ts";
 

@@ -4,12 +4,12 @@ import { once } from "node:events";
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { declaration, durability, serverArguments } from "../../../components/redis/pods.ts";
+import { declaration, durability, serverArguments } from "../../../components/stores/redis/pods.ts";
 import { redis } from "../../../components/settings/redis.ts";
-import { redisTransport } from "../../../components/redis/transport.ts";
-import type { CommandResult } from "./server.ts";
+import { redisTransport } from "../../../components/stores/redis/transport.ts";
+import type { CommandResult } from "../../support/servers/server.ts";
 
-const component = path.resolve(import.meta.dirname, "../../../components/redis");
+const component = path.resolve(import.meta.dirname, "../../../components/stores/redis");
 const port = 26379;
 const password = "secret";
 

@@ -2,7 +2,7 @@ import { expect } from "@jest/globals";
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 
-const component = path.resolve(import.meta.dirname, "../../../components/redis");
+const component = path.resolve(import.meta.dirname, "../../../components/stores/redis");
 const programs = ["plan-cluster.awk", "placement.awk"].flatMap((name) => ["-f", path.join(component, "plan", name)]);
 
 /** A node as the others see it. */

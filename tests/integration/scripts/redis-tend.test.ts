@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 
-const script = path.resolve(import.meta.dirname, "../../../components/redis/node/tend.awk");
+const script = path.resolve(import.meta.dirname, "../../../components/stores/redis/node/tend.awk");
 
 const node = (n: number, { name = `nx-redis-${String(n)}`, flags = "master", master = "-", link = "connected" } = {}) =>
   `id${String(n)} 10.0.0.${String(n)}:6379@16379${name === "" ? "" : `,${name}`} ${flags} ${master} 0 0 1 ${link} 0-5461`;

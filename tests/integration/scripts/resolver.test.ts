@@ -7,8 +7,8 @@ import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
-import { dnsConfig } from "../../../components/kubernetes/pod.ts";
-import { debianPackages } from "../../e2e/support/debian.ts";
+import { dnsConfig } from "../../../components/kubernetes/objects/pod.ts";
+import { debianPackages } from "../../support/debian.ts";
 
 const address = "127.53.0.1";
 const service = "nx-postgresql-primary.nx-persistent.svc.cluster.local";

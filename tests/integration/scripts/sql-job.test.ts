@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import type pg from "pg";
 import { SearchDatabase } from "../search/servers.ts";
-import { scripts } from "./server.ts";
+import { scripts } from "../../support/servers/server.ts";
 
 const database = new SearchDatabase(26100);
 const { primary } = database.pair;

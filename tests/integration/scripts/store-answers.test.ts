@@ -4,9 +4,12 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import path from "node:path";
-import { awsLibrary } from "./store-programs.ts";
+import { awsLibrary } from "../../support/servers/store-programs.ts";
 
-const script = path.resolve(import.meta.dirname, "../../../components/postgresql/cloudnative-pg/check-object-store.py");
+const script = path.resolve(
+  import.meta.dirname,
+  "../../../components/stores/postgresql/cloudnative-pg/check-object-store.py",
+);
 
 /** The last line that the check prints, from which Kubernetes takes the reason, if the store refuses every request so. */
 async function reasonFor(code: string, message: string): Promise<string> {

@@ -2,10 +2,13 @@ import { afterEach, beforeEach, expect, test } from "@jest/globals";
 import { execFile } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { ObjectStore } from "./object-store.ts";
-import { awsLibrary } from "./store-programs.ts";
+import { ObjectStore } from "../../support/servers/object-store.ts";
+import { awsLibrary } from "../../support/servers/store-programs.ts";
 
-const script = path.resolve(import.meta.dirname, "../../../components/postgresql/cloudnative-pg/check-object-store.py");
+const script = path.resolve(
+  import.meta.dirname,
+  "../../../components/stores/postgresql/cloudnative-pg/check-object-store.py",
+);
 const [first, second] = ["1111111111111111", "2222222222222222"];
 
 let store: ObjectStore;

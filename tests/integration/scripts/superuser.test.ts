@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { databaseCheck } from "../../../components/debezium/capture/pods.ts";
+import { databaseCheck } from "../../../components/stores/debezium/capture/pods.ts";
 import { detailsOf } from "../../../tools/launcher/status/messages.ts";
-import { Pair, scripts, sharedFiles } from "./server.ts";
+import { Pair, scripts, sharedFiles } from "../../support/servers/server.ts";
 
 const project = path.resolve(import.meta.dirname, "../../..");
 const read = (file: string) => readFileSync(path.join(project, file), "utf8");
@@ -12,8 +12,10 @@ const application = "nx_seller_operator";
 
 /** Scripts that run psql with PostgreSQL's default search path, and why. */
 const exceptions = {
-  "components/postgresql/cloudnative-pg/check-pooler.sh": "the pooler's admin console, and `select 1` looks up no name",
-  "components/postgresql/statefulset/pooler/login.sh": "PgBouncer refuses the option, and `select 1` looks up no name",
+  "components/stores/postgresql/cloudnative-pg/check-pooler.sh":
+    "the pooler's admin console, and `select 1` looks up no name",
+  "components/stores/postgresql/statefulset/pooler/login.sh":
+    "PgBouncer refuses the option, and `select 1` looks up no name",
   "components/settings/images.ts": "a description, which names the program",
   "tools/launcher/connect/pgbouncer.sh": "the pooler's admin console, which has no SQL",
   "tools/launcher/connect/pooler.sh": "the pooler's admin console, which has no SQL",
@@ -37,7 +39,7 @@ test("each script that runs psql lets it find only PostgreSQL's own names", () =
     )
     .filter((file) => /\.(sh|ts|mjs|py)$/.test(file) && !file.includes("node_modules") && runsPsql(file));
   const others = running.filter((file) => !read(file).includes("search_path=pg_catalog,pg_temp"));
-  expect(running).toContain("components/postgresql/statefulset/common.sh");
+  expect(running).toContain("components/stores/postgresql/statefulset/common.sh");
   expect(others.sort()).toEqual(Object.keys(exceptions));
 });
 
@@ -49,8 +51,8 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     cpSync(path.join(project, folder), copy, { recursive: true });
     return copy;
   };
-  const capture = mounted("components/debezium/capture");
-  const operated = mounted("components/postgresql/cloudnative-pg");
+  const capture = mounted("components/stores/debezium/capture");
+  const operated = mounted("components/stores/postgresql/cloudnative-pg");
   for (const file of sharedFiles) cpSync(path.join(scripts, file), path.join(operated, file));
   cpSync(path.join(import.meta.dirname, "traps.sql"), path.join(scripts, "traps.sql"));
   const options = Object.entries({

@@ -5,9 +5,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { keyRights } from "../../../components/typesense/keys/keys.ts";
-import { clientOf } from "../../../components/search/worker/typesense.ts";
-import { eventually } from "../../e2e/support/eventually.ts";
+import { keyRights } from "../../../components/stores/typesense/keys/keys.ts";
+import { clientOf } from "../../../components/stores/search/worker/typesense.ts";
+import { eventually } from "../../support/eventually.ts";
 import { TypesenseNodes } from "./typesense-nodes.ts";
 
 const nodes = new TypesenseNodes();
@@ -24,7 +24,7 @@ async function declare(clients: Readonly<Record<string, Parameters<typeof keyRig
   const KEYS = path.join(folder, "keys");
   writeFileSync(KEYS, JSON.stringify(Object.fromEntries(keys)));
   const env = { KEYS, PORT: String(port), TYPESENSE_URL: url, TYPESENSE_API_KEY: "secret", INTERVAL_MS: "100" };
-  const script = path.resolve(import.meta.dirname, "../../../components/typesense/keys/keys.mjs");
+  const script = path.resolve(import.meta.dirname, "../../../components/stores/typesense/keys/keys.mjs");
   pod = spawn(process.execPath, [script], { env, stdio: "ignore" });
   await eventually(() => once(connect(port, "127.0.0.1"), "connect"), { interval: 0.1 });
 }

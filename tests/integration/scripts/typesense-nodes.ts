@@ -4,11 +4,11 @@ import { once } from "node:events";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { eventually } from "../../e2e/support/eventually.ts";
-import type { CommandResult } from "./server.ts";
-import { rcloneFolder, typesenseServer } from "./store-programs.ts";
+import { eventually } from "../../support/eventually.ts";
+import type { CommandResult } from "../../support/servers/server.ts";
+import { rcloneFolder, typesenseServer } from "../../support/servers/store-programs.ts";
 
-const component = path.resolve(import.meta.dirname, "../../../components/typesense/backup");
+const component = path.resolve(import.meta.dirname, "../../../components/stores/typesense/backup");
 const key = "secret";
 const user = "backup";
 const ports = { api: 8108, peering: 8107, snapshots: 8109 };

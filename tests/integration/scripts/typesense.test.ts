@@ -15,11 +15,11 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { text } from "node:stream/consumers";
-import { eventually } from "../../e2e/support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { RaftNodes } from "./raft-nodes.ts";
 import type { RaftNode } from "./raft-nodes.ts";
 
-const component = path.resolve(import.meta.dirname, "../../../components/typesense");
+const component = path.resolve(import.meta.dirname, "../../../components/stores/typesense");
 const former = ["10.9.9.1", "10.9.9.2", "10.9.9.3"];
 const present = ["127.0.9.1", "127.0.9.2", "127.0.9.3"] as const;
 const [first, second, third] = present;

@@ -7,13 +7,13 @@ import { cacheDirectory } from "../../../tools/launcher/cache-directory.ts";
 import { cached, entryPath, type Inputs } from "../../../tools/local/artifacts/cache.ts";
 import { assemble } from "../../../tools/local/artifacts/rootfs.ts";
 import { barmanCloudSidecar } from "../../../tools/local/images/barman-cloud.ts";
-import { eventually } from "../../e2e/support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import type { ApiRequest, ApiServer } from "./api-server.ts";
 
 export const clusters = "/apis/postgresql.cnpg.io/v1/namespaces/nx-persistent/clusters";
 export const pods = "/api/v1/namespaces/nx-persistent/pods";
 
-const scripts = path.resolve(import.meta.dirname, "../../../components/postgresql/cloudnative-pg/watchdog");
+const scripts = path.resolve(import.meta.dirname, "../../../components/stores/postgresql/cloudnative-pg/watchdog");
 
 /** Python and psycopg2 of the watchdog's image. */
 const { debian } = barmanCloudSidecar.filesystem;

@@ -2,8 +2,14 @@
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import pg from "pg";
-import { scramVerifier } from "../../../components/postgresql/reconcile/verifier.ts";
-import { Pair, scripts, type CommandResult, type RunningJob, type Server } from "./postgresql-pod.ts";
+import { scramVerifier } from "../../../components/stores/postgresql/reconcile/verifier.ts";
+import {
+  Pair,
+  scripts,
+  type CommandResult,
+  type RunningJob,
+  type Server,
+} from "../../support/servers/postgresql-pod.ts";
 
 export const application = "nx_seller_operator";
 const database = "nx_seller_core";

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
-import { databaseCheck } from "../../../components/debezium/capture/pods.ts";
+import { databaseCheck } from "../../../components/stores/debezium/capture/pods.ts";
 import { fields, RunningSearch, soon } from "./running.ts";
 import { setUnusualParameters } from "./unusual-parameters.ts";
 

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import { parse } from "yaml";
-import type { State } from "../../../components/search/worker/state.ts";
+import type { State } from "../../../components/stores/search/worker/state.ts";
 import { fields, RunningSearch, soon } from "./running.ts";
 
 const search = new RunningSearch(0);

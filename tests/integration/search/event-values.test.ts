@@ -2,17 +2,17 @@
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
 import { execFileSync } from "node:child_process";
 import path from "node:path";
-import type { ClusterApi } from "../../../components/cluster/api.ts";
-import { connectorConfig, workerProperties } from "../../../components/debezium/pods.ts";
-import { loginModule, mechanism } from "../../../components/kafka/user.ts";
-import { readFiles } from "../../../components/kubernetes/config-files.ts";
+import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
+import { connectorConfig, workerProperties } from "../../../components/stores/debezium/pods.ts";
+import { loginModule, mechanism } from "../../../components/stores/kafka/user.ts";
+import { readFiles } from "../../../components/kubernetes/objects/config-files.ts";
 import { readFormerCapture } from "../../../components/ownership/hand-made/former-capture.ts";
 import { beginHandover, endHandover } from "../../../components/ownership/hand-made/handover.ts";
 import { debezium } from "../../../tools/local/images/debezium.ts";
 import { kafka } from "../../../tools/local/images/kafka.ts";
-import { types } from "../../e2e/support/event-types.ts";
-import { eventually } from "../../e2e/support/eventually.ts";
-import { settingsWith } from "../../unit/program/preflight.ts";
+import { types } from "../../support/event-types.ts";
+import { eventually } from "../../support/eventually.ts";
+import { settingsWith } from "../../support/preflight.ts";
 import { Brokers } from "../scripts/brokers.ts";
 import { Container, type Started } from "../scripts/container.ts";
 import { SearchDatabase } from "./servers.ts";
@@ -81,7 +81,7 @@ beforeAll(async () => {
     insert into sale.kinds values (1, ${columns.map(({ sql }) => sql).join()})`);
   expect(created).toBe("");
 
-  const files = readFiles(path.resolve(import.meta.dirname, "../../../components/debezium"), [
+  const files = readFiles(path.resolve(import.meta.dirname, "../../../components/stores/debezium"), [
     "connect-distributed.properties",
     "log4j.properties",
   ]);

@@ -1,7 +1,7 @@
 /** The measure of freshness on a real slot. pg_recvlogical stands in for Debezium's connection. */
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { readFileSync } from "node:fs";
-import { databaseCheck } from "../../../components/debezium/capture/pods.ts";
+import { databaseCheck } from "../../../components/stores/debezium/capture/pods.ts";
 import { fields, RunningSearch, soon } from "./running.ts";
 
 const search = new RunningSearch(7);

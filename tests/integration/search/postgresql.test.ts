@@ -2,12 +2,12 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from "@jest/g
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type pg from "pg";
-import type { Declaration } from "../../../components/search/worker/config.ts";
-import { Coordinator } from "../../../components/search/worker/coordinator.ts";
-import { isPending, isVisible } from "../../../components/search/worker/snapshot.ts";
-import { Primary } from "../../../components/search/worker/primary.ts";
-import { ViewSource } from "../../../components/search/worker/source.ts";
-import { eventually } from "../../e2e/support/eventually.ts";
+import type { Declaration } from "../../../components/stores/search/worker/config.ts";
+import { Coordinator } from "../../../components/stores/search/worker/coordinator.ts";
+import { isPending, isVisible } from "../../../components/stores/search/worker/snapshot.ts";
+import { Primary } from "../../../components/stores/search/worker/primary.ts";
+import { ViewSource } from "../../../components/stores/search/worker/source.ts";
+import { eventually } from "../../support/eventually.ts";
 import { declare, login, SearchDatabase } from "./servers.ts";
 
 const database = new SearchDatabase(25932);

@@ -1,5 +1,5 @@
 /** The workers' program as pods run it, between real PostgreSQL and Typesense. Triggers and a mock broker stand in for Debezium. */
-import "../../unit/search/kafka-library.ts";
+import "../../support/search/kafka-library.ts";
 import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -9,14 +9,14 @@ import path from "node:path";
 import type pg from "pg";
 import { heartbeatTopic } from "../../../components/contract/topics.ts";
 import { search } from "../../../components/settings/search.ts";
-import { declarationsOf, nodeOptions } from "../../../components/search/pods.ts";
-import { programFile, workerProgram } from "../../../components/search/program.ts";
-import type { Config } from "../../../components/search/worker/config.ts";
-import { Coordinator } from "../../../components/search/worker/coordinator.ts";
-import { serveKeys } from "../../../components/search/worker/keys.ts";
-import { statusOf } from "../../../components/search/worker/report.ts";
-import { eventually } from "../../e2e/support/eventually.ts";
-import { MockKafka } from "../../unit/search/broker.ts";
+import { declarationsOf, nodeOptions } from "../../../components/stores/search/pods.ts";
+import { programFile, workerProgram } from "../../../components/stores/search/program.ts";
+import type { Config } from "../../../components/stores/search/worker/config.ts";
+import { Coordinator } from "../../../components/stores/search/worker/coordinator.ts";
+import { serveKeys } from "../../../components/stores/search/worker/keys.ts";
+import { statusOf } from "../../../components/stores/search/worker/report.ts";
+import { eventually } from "../../support/eventually.ts";
+import { MockKafka } from "../../support/search/broker.ts";
 import { TypesenseNodes } from "../scripts/typesense-nodes.ts";
 import { login, SearchDatabase } from "./servers.ts";
 
@@ -85,7 +85,7 @@ export class RunningSearch {
       typesense: { nodes: [this.url], memoryLimit: 2 ** 33 },
       metricsPort: 25942 + 4 * this.#number,
     };
-    cpSync(path.resolve(import.meta.dirname, "../../../components/search/start.mjs"), this.#file("start.mjs"));
+    cpSync(path.resolve(import.meta.dirname, "../../../components/stores/search/start.mjs"), this.#file("start.mjs"));
     writeFileSync(this.#file(programFile), workerProgram().compressed);
     for (const store of ["postgresql", "kafka"]) {
       mkdirSync(this.#file(store));

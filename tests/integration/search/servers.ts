@@ -4,10 +4,10 @@ import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import pg from "pg";
 import { search } from "../../../components/settings/search.ts";
-import { timezone } from "../../../components/postgresql/parameters.ts";
-import { declarationsOf, readable } from "../../../components/search/pods.ts";
-import type { Config, Declaration } from "../../../components/search/worker/config.ts";
-import { Pair, scripts, type CommandResult } from "../scripts/server.ts";
+import { timezone } from "../../../components/stores/postgresql/parameters.ts";
+import { declarationsOf, readable } from "../../../components/stores/search/pods.ts";
+import type { Config, Declaration } from "../../../components/stores/search/worker/config.ts";
+import { Pair, scripts, type CommandResult } from "../../support/servers/server.ts";
 
 const database = "nx_seller_core";
 const application = "nx_seller_operator";
@@ -90,12 +90,20 @@ export class SearchDatabase {
   }
 }
 
-/** Copies a folder of components/ to where the server's user can read it. */
+/** Up to 0.7.0, the stores' folders were directly in components/. */
+function archiveOf(folder: string, commit: string): Buffer {
+  const cwd = path.resolve(import.meta.dirname, "../../..");
+  const places = [`components/stores/${folder}`, `components/${folder}`];
+  const found = execFileSync("git", ["ls-tree", "--name-only", commit, ...places], { cwd, encoding: "utf8" }).trim();
+  return execFileSync("git", ["archive", `${commit}:${found}`], { cwd });
+}
+
+/** Copies a store's folder to where the server's user can read it. With a commit, it copies that commit's files. */
 function copyOf(folder: string, commit?: string): string {
-  const source = path.resolve(import.meta.dirname, "../../../components", folder);
+  const source = path.resolve(import.meta.dirname, "../../../components/stores", folder);
   const copy = path.join(scripts, path.basename(folder));
   cpSync(source, copy, { recursive: true });
-  if (commit) execFileSync("tar", ["-xC", copy], { input: execFileSync("git", ["archive", commit], { cwd: source }) });
+  if (commit) execFileSync("tar", ["-xC", copy], { input: archiveOf(folder, commit) });
   return copy;
 }
 

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
 import fc from "fast-check";
-import { isStoredAs } from "../../../components/search/worker/documents.ts";
-import type { Document } from "../../../components/search/worker/parts.ts";
-import { Uncertain } from "../../../components/search/worker/errors.ts";
-import { replaceKey } from "../../../components/search/worker/keys.ts";
-import { clientOf, TypesenseIndex } from "../../../components/search/worker/typesense.ts";
-import { declared } from "../../unit/search/model-database.ts";
+import { isStoredAs } from "../../../components/stores/search/worker/documents.ts";
+import type { Document } from "../../../components/stores/search/worker/parts.ts";
+import { Uncertain } from "../../../components/stores/search/worker/errors.ts";
+import { replaceKey } from "../../../components/stores/search/worker/keys.ts";
+import { clientOf, TypesenseIndex } from "../../../components/stores/search/worker/typesense.ts";
+import { declared } from "../../support/search/model-database.ts";
 import { TypesenseNodes } from "../scripts/typesense-nodes.ts";
 
 const nodes = new TypesenseNodes();

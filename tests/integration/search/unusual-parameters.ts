@@ -1,6 +1,6 @@
 import { expect } from "@jest/globals";
-import { problemsWith } from "../../unit/program/preflight.ts";
-import type { Server } from "../scripts/server.ts";
+import { problemsWith } from "../../support/preflight.ts";
+import type { Server } from "../../support/servers/server.ts";
 
 /** Accepted values of the parameters that change how PostgreSQL prints or reads values and names. */
 const parameters = {

@@ -2,8 +2,8 @@
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import type pg from "pg";
 import { parse } from "yaml";
-import { Primary } from "../../../components/search/worker/primary.ts";
-import { ViewSource } from "../../../components/search/worker/source.ts";
+import { Primary } from "../../../components/stores/search/worker/primary.ts";
+import { ViewSource } from "../../../components/stores/search/worker/source.ts";
 import { declare, login, SearchDatabase } from "./servers.ts";
 
 const database = new SearchDatabase(25936);

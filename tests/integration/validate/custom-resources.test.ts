@@ -8,7 +8,7 @@ import { checkout } from "../../../tools/launcher/versions.ts";
 import { kubeconform, problemsOf } from "../../validate/kubeconform.ts";
 import { customObjectsOf, stacks } from "../../validate/objects.ts";
 import { writeSchemas } from "../../validate/schemas.ts";
-import { silentReporter } from "../../unit/silent-reporter.ts";
+import { silentReporter } from "../../support/silent-reporter.ts";
 
 // The first run builds kubeconform.
 jest.setTimeout(600_000);

@@ -1,11 +1,11 @@
 /** The real connector in an image of the embedded cluster, with the layer's configuration and without brokers. */
 import path from "node:path";
-import { connectorConfig, workerProperties } from "../../../components/debezium/pods.ts";
-import { loginModule, mechanism } from "../../../components/kafka/user.ts";
-import { readFiles } from "../../../components/kubernetes/config-files.ts";
+import { connectorConfig, workerProperties } from "../../../components/stores/debezium/pods.ts";
+import { loginModule, mechanism } from "../../../components/stores/kafka/user.ts";
+import { readFiles } from "../../../components/kubernetes/objects/config-files.ts";
 import { debezium as schema } from "../../../components/settings/debezium.ts";
 import type { Image } from "../../../tools/local/images/image.ts";
-import { eventually } from "../../e2e/support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { Container, type Started } from "../scripts/container.ts";
 import type { SearchDatabase } from "../search/servers.ts";
 
@@ -38,7 +38,7 @@ export class Connector {
 
   private constructor(pod: Container, port: number, consume: (message: Message) => void) {
     [this.#pod, this.#port, this.#consume] = [pod, port, consume];
-    const folder = path.resolve(import.meta.dirname, "../../../components/debezium");
+    const folder = path.resolve(import.meta.dirname, "../../../components/stores/debezium");
     const files = readFiles(folder, ["connect-distributed.properties", "log4j.properties"]);
     const kafka = { bootstrapServers: `127.0.0.1:${port}`, saslMechanism: mechanism };
     pod.mount("config", {

@@ -4,7 +4,7 @@ import path from "node:path";
 import { cacheDirectory } from "../../../tools/launcher/cache-directory.ts";
 import { cached } from "../../../tools/local/artifacts/cache.ts";
 import { unpack } from "../../../tools/local/artifacts/debian.ts";
-import { scripts } from "../scripts/server.ts";
+import { scripts } from "../../support/servers/server.ts";
 
 const inputs = { suite: "trixie", packages: ["postgresql-17-pgvector"], onlyNamed: true } as const;
 

@@ -1,6 +1,6 @@
-import type { ClusterApi, LiveObject } from "../../../components/cluster/api.ts";
-import { clusterWith } from "../program/cluster.ts";
-import type { Planned } from "./plan.ts";
+import type { ClusterApi, LiveObject } from "../../../components/kubernetes/client/api.ts";
+import { clusterWith } from "../../support/mock-cluster.ts";
+import type { Planned } from "../../support/golden/plan.ts";
 
 /** Marks a value that Pulumi keeps secret. */
 const secretSignature = "4dabf18193072939515e22adb298388d";

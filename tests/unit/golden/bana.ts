@@ -1,10 +1,10 @@
 import { expect, test } from "@jest/globals";
 import { parse } from "yaml";
-import { nodesOf } from "../../../components/placement/nodes.ts";
-import { blocksOf } from "../../e2e/support/page.ts";
-import { node } from "../program/preflight.ts";
+import { nodesOf } from "../../../components/layer/placement/nodes.ts";
+import { blocksOf } from "../../support/page.ts";
+import { node } from "../../support/preflight.ts";
 import { podsIn } from "./invariants.ts";
-import { planOf } from "./plan.ts";
+import { planOf } from "../../support/golden/plan.ts";
 
 /** The page's blocks for a stack, merged by their sections. */
 function settingsOf(stack: string): Record<string, object> {

@@ -1,11 +1,11 @@
 import { beforeAll, test } from "@jest/globals";
-import { poolsOf } from "../../../components/capacity/pools.ts";
-import { workloadsOf } from "../../../components/capacity/workloads.ts";
+import { poolsOf } from "../../../components/layer/capacity/pools.ts";
+import { workloadsOf } from "../../../components/layer/capacity/workloads.ts";
 import { summary } from "../../../tools/pages/capacity.ts";
 import { introduction } from "../../../tools/pages/introduction.ts";
 import { readSettings } from "../../../components/settings/index.ts";
 import { expectPage } from "../pages/page.ts";
-import { configurationOf, planOf, withManifests } from "./plan.ts";
+import { configurationOf, planOf, withManifests } from "../../support/golden/plan.ts";
 
 /** The stacks of docs/capacity.md, in its order. */
 type Stack = "staging" | "production";

@@ -2,10 +2,10 @@ import { beforeAll, expect, test } from "@jest/globals";
 import { readFormer } from "../../../components/ownership/adoption.ts";
 import { someClients } from "../../../tools/pages/given-settings.ts";
 import { clusterOf } from "./adoption.ts";
-import { componentsOf } from "./documents.ts";
-import { comparedWithGolden } from "./files.ts";
+import { componentsOf } from "../../support/golden/documents.ts";
+import { comparedWithGolden } from "../../support/golden/files.ts";
 import { occurrences, podsIn, shortcomings } from "./invariants.ts";
-import { planOf, type Plan } from "./plan.ts";
+import { planOf, type Plan } from "../../support/golden/plan.ts";
 
 let plan: Plan;
 

@@ -1,5 +1,5 @@
 import { expect, test } from "@jest/globals";
-import { differenceFrom, withDifference } from "./differences.ts";
+import { differenceFrom, withDifference } from "../../support/golden/differences.ts";
 
 test("a stack is made again of another one and the difference", () => {
   const one = {

@@ -1,4 +1,4 @@
-import type { Planned } from "./plan.ts";
+import type { Planned } from "../../support/golden/plan.ts";
 
 interface Container {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { expect, test } from "@jest/globals";
-import { checksum } from "../../../components/kubernetes/config-files.ts";
+import { checksum } from "../../../components/kubernetes/objects/config-files.ts";
 import { occurrences } from "./invariants.ts";
-import { planOf } from "./plan.ts";
+import { planOf } from "../../support/golden/plan.ts";
 import { describeStack } from "./stack.ts";
 
 describeStack("local-production");

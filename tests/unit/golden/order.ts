@@ -1,7 +1,7 @@
 import { expect, test } from "@jest/globals";
-import { podMakers } from "../../../components/kubernetes/pod-makers.ts";
-import { planOf } from "./plan.ts";
-import type { Plan, Planned } from "./plan.ts";
+import { podMakers } from "../../../components/kubernetes/objects/pod-makers.ts";
+import { planOf } from "../../support/golden/plan.ts";
+import type { Plan, Planned } from "../../support/golden/plan.ts";
 
 const idOf = ({ type, name }: Planned) => `${type} ${name}`;
 

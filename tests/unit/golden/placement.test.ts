@@ -1,10 +1,10 @@
 import { beforeAll, expect, jest, test } from "@jest/globals";
 import { log } from "../../../components/contract/messages.ts";
-import { choosePlacement } from "../../../components/placement/choose.ts";
-import { applyPlacement, type Placed } from "../../../components/placement/rules.ts";
+import { choosePlacement } from "../../../components/layer/placement/choose.ts";
+import { applyPlacement, type Placed } from "../../../components/layer/placement/rules.ts";
 import type { Settings } from "../../../components/settings/index.ts";
-import { clusterWith } from "../program/cluster.ts";
-import { planOf, type Planned } from "./plan.ts";
+import { clusterWith } from "../../support/mock-cluster.ts";
+import { planOf, type Planned } from "../../support/golden/plan.ts";
 
 const nodes = ["stateful", "default"].flatMap((pool) =>
   [1, 2, 3].map((n) => ({
@@ -19,11 +19,11 @@ let resources: readonly Planned[];
 
 beforeAll(async () => {
   // The plan's own cluster answers no look-up.
-  jest.doMock("../../../components/placement/choose.ts", () => ({
+  jest.doMock("../../../components/layer/placement/choose.ts", () => ({
     choosePlacement: (_: unknown, settings: Settings) => choosePlacement(clusterWith(nodes), settings),
   }));
-  jest.doMock("../../../components/kafka/strimzi/lost-pods.ts", () => ({
-    ...jest.requireActual<object>("../../../components/kafka/strimzi/lost-pods.ts"),
+  jest.doMock("../../../components/stores/kafka/strimzi/lost-pods.ts", () => ({
+    ...jest.requireActual<object>("../../../components/stores/kafka/strimzi/lost-pods.ts"),
     readLostKafkaPods: () => "a pod is lost",
   }));
   ({ resources } = await planOf("production"));

@@ -2,11 +2,11 @@ import { beforeAll, expect, test } from "@jest/globals";
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { parse, stringify } from "yaml";
-import { podMakers } from "../../../components/kubernetes/pod-makers.ts";
+import { podMakers } from "../../../components/kubernetes/objects/pod-makers.ts";
 import { occurrences } from "./invariants.ts";
 import { unordered } from "./order.ts";
-import { planOf, project } from "./plan.ts";
-import type { Planned } from "./plan.ts";
+import { planOf, project } from "../../support/golden/plan.ts";
+import type { Planned } from "../../support/golden/plan.ts";
 
 const pods = {
   imagePullSecrets: ["registry-login"],

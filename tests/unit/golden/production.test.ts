@@ -1,7 +1,7 @@
 import { expect, test } from "@jest/globals";
 import { describeCapacity } from "./capacity.ts";
 import { leadsToStore, unordered } from "./order.ts";
-import { planOf, type Planned } from "./plan.ts";
+import { planOf, type Planned } from "../../support/golden/plan.ts";
 import { describeStack } from "./stack.ts";
 
 describeStack("production");

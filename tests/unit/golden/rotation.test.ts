@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from "@jest/globals";
 import type * as preparation from "../../../components/prepare.ts";
 import { someClients } from "../../../tools/pages/given-settings.ts";
-import { planOf, type Plan } from "./plan.ts";
+import { planOf, type Plan } from "../../support/golden/plan.ts";
 
 const running = (name: string) => ({ metadata: { name }, status: { readyReplicas: 3 } });
 const template = { metadata: { annotations: { "checksum/user-reports": "of the former password" } } };

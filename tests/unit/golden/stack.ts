@@ -4,12 +4,12 @@ import type { Connection } from "../../../components/contract/connection.ts";
 import { namespaces } from "../../../components/contract/names.ts";
 import { readFormer } from "../../../components/ownership/adoption.ts";
 import { clusterOf } from "./adoption.ts";
-import { componentsOf } from "./documents.ts";
-import { comparedWithGolden } from "./files.ts";
+import { componentsOf } from "../../support/golden/documents.ts";
+import { comparedWithGolden } from "../../support/golden/files.ts";
 import { occurrences, podsIn, shortcomings } from "./invariants.ts";
 import { describeOrder } from "./order.ts";
-import { planOf } from "./plan.ts";
-import type { Planned } from "./plan.ts";
+import { planOf } from "../../support/golden/plan.ts";
+import type { Planned } from "../../support/golden/plan.ts";
 
 interface NamedObject {
   readonly metadata: { readonly name: string; readonly namespace: string };

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, test } from "@jest/globals";
-import { amountOf } from "../../../components/capacity/amounts.ts";
-import { added, sumOf } from "../../../components/capacity/sums.ts";
-import type { Sum } from "../../../components/capacity/sums.ts";
-import type { Workload } from "../../../components/capacity/workload.ts";
-import { workloadsOf } from "../../../components/capacity/workloads.ts";
+import { amountOf } from "../../../components/layer/capacity/amounts.ts";
+import { added, sumOf } from "../../../components/layer/capacity/sums.ts";
+import type { Sum } from "../../../components/layer/capacity/sums.ts";
+import type { Workload } from "../../../components/layer/capacity/workload.ts";
+import { workloadsOf } from "../../../components/layer/capacity/workloads.ts";
 import { describeCapacity } from "./capacity.ts";
-import { planOf } from "./plan.ts";
+import { planOf } from "../../support/golden/plan.ts";
 import { describeStack } from "./stack.ts";
 import { describeTables } from "./tables.ts";
 

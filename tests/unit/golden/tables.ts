@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from "@jest/globals";
-import { planOf } from "./plan.ts";
+import { planOf } from "../../support/golden/plan.ts";
 
 interface KubernetesObject {
   readonly metadata: { readonly namespace: string; readonly name: string };

@@ -2,8 +2,8 @@ import { beforeAll, expect, test } from "@jest/globals";
 import { createHash } from "node:crypto";
 import { clusterOf } from "./adoption.ts";
 import { occurrences } from "./invariants.ts";
-import { planOf } from "./plan.ts";
-import type { Planned } from "./plan.ts";
+import { planOf } from "../../support/golden/plan.ts";
+import type { Planned } from "../../support/golden/plan.ts";
 
 /** By Secret. Somebody has made them up. */
 const passwords = {

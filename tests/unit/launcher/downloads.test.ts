@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { forgetOldFailures, tryDownload } from "../../../tools/launcher/pulumi/downloads.ts";
-import { silentReporter as report } from "../silent-reporter.ts";
+import { silentReporter as report } from "../../support/silent-reporter.ts";
 
 let cacheDir: string;
 beforeEach(() => {

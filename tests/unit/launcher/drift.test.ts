@@ -2,7 +2,7 @@ import { declaredObjects } from "../../../tools/launcher/drift/declared.ts";
 import { driftLines, findDrift } from "../../../tools/launcher/drift/drift.ts";
 import type { ExportedState, StateResource } from "../../../tools/launcher/drift/exported-state.ts";
 import { unreadyWorkloads } from "../../../tools/launcher/drift/workloads.ts";
-import { clusterWith } from "../program/cluster.ts";
+import { clusterWith } from "../../support/mock-cluster.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 

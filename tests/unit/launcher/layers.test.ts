@@ -1,6 +1,6 @@
 /** The data layer that a command finds without options. */
 import { writeFileSync } from "node:fs";
-import { ProjectCopy } from "./project-copy.ts";
+import { ProjectCopy } from "../../support/project-copy.ts";
 
 let copy: ProjectCopy;
 

@@ -5,7 +5,7 @@ import { nodeReport } from "../../../tools/launcher/status/node-reports.ts";
 import type { Pod } from "../../../tools/launcher/status/pod-lines.ts";
 import { hasFailure } from "../../../tools/launcher/status/report.ts";
 import { summary } from "../../../tools/launcher/status/summary.ts";
-import { clusterWith } from "../program/cluster.ts";
+import { clusterWith } from "../../support/mock-cluster.ts";
 
 const namespace = "nx-broker";
 const node = (name: string, zone = name): V1Node => ({

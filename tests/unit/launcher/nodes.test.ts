@@ -1,7 +1,7 @@
 import { parseArguments } from "../../../tools/launcher/commands/arguments.ts";
 import { sourceConfiguration } from "../../../tools/launcher/pulumi/source-configuration.ts";
 import { readStackFile, section } from "../../../tools/launcher/pulumi/stack-files.ts";
-import { ProjectCopy } from "./project-copy.ts";
+import { ProjectCopy } from "../../support/project-copy.ts";
 
 const project = new ProjectCopy();
 afterAll(() => project.remove());

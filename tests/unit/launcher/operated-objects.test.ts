@@ -1,6 +1,6 @@
 import { expect, test } from "@jest/globals";
 import { operatedObjectReports } from "../../../tools/launcher/status/operated-objects.ts";
-import { clusterWith } from "../program/cluster.ts";
+import { clusterWith } from "../../support/mock-cluster.ts";
 
 const postgresql = (name: string, hibernation = "off") => ({
   metadata: { name, annotations: { "cnpg.io/hibernation": hibernation } },

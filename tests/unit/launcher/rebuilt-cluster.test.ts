@@ -1,7 +1,7 @@
 import { expect, test } from "@jest/globals";
 import type { ExportedState, StateResource } from "../../../tools/launcher/drift/exported-state.ts";
 import { rebuiltCluster } from "../../../tools/launcher/pulumi/rebuilt-cluster.ts";
-import { clusterWith } from "../program/cluster.ts";
+import { clusterWith } from "../../support/mock-cluster.ts";
 
 /** A cluster with these namespaces; the UID of each is `uid-of-NAME`. */
 const clusterOf = (...names: readonly string[]) =>

@@ -1,7 +1,7 @@
 import { beforeEach, expect, jest, test } from "@jest/globals";
 import { stripVTControlCharacters } from "node:util";
 import { modeAnnotation } from "../../../components/contract/tls.ts";
-import { clusterWith, type TestObject } from "../program/cluster.ts";
+import { clusterWith, type TestObject } from "../../support/mock-cluster.ts";
 
 const namespace = "nx-broker";
 const pod = { apiVersion: "v1", kind: "Pod", metadata: { namespace, name: "nx-redis-0", uid: "a" } };
@@ -29,7 +29,7 @@ async function status(forbidden: RegExp, has: readonly TestObject[] = objects): 
   const replace = (file: string, exports: object) =>
     jest.doMock(`../../../${file}.ts`, () => ({ ...jest.requireActual<object>(`../../../${file}.ts`), ...exports }));
   const report = { phase: (_: string, work: () => unknown) => work() };
-  replace("components/cluster/api", { openClusterApi: () => clusterWith(has, forbidden) });
+  replace("components/kubernetes/client/api", { openClusterApi: () => clusterWith(has, forbidden) });
   replace("tools/launcher/commands/connect", { kubectlFor: () => Promise.resolve({}) });
   replace("tools/launcher/drift/declared", { declaredObjects: () => [secret] });
   replace("tools/launcher/pulumi/stores", {

@@ -1,8 +1,8 @@
 import { expect, test } from "@jest/globals";
 import { commonLabels } from "../../../components/contract/names.ts";
 import { storageClassIn } from "../../../tools/launcher/pulumi/storage-class.ts";
-import { clusterWith } from "../program/cluster.ts";
-import type { TestObject } from "../program/cluster.ts";
+import { clusterWith } from "../../support/mock-cluster.ts";
+import type { TestObject } from "../../support/mock-cluster.ts";
 
 const storageClass = (name: string, isDefault = false, creationTimestamp = "2026-01-01T00:00:00Z"): TestObject =>
   ({

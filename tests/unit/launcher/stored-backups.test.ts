@@ -1,10 +1,10 @@
 import { expect, test } from "@jest/globals";
-import { restrictedJobPod } from "../../../components/kubernetes/pod.ts";
-import { restorePod } from "../../../components/typesense/backup/pods.ts";
+import { restrictedJobPod } from "../../../components/kubernetes/objects/pod.ts";
+import { restorePod } from "../../../components/stores/typesense/backup/pods.ts";
 import { listJob, type RestoreTemplate } from "../../../tools/launcher/restore/stored.ts";
 import { chosenBackup } from "../../../tools/launcher/restore/typesense.ts";
 import { settingsSchema } from "../../../components/settings/schema.ts";
-import { typesenseTransport } from "../../../components/typesense/transport.ts";
+import { typesenseTransport } from "../../../components/stores/typesense/transport.ts";
 
 test("the Job that lists backups has the store's login, and no volume of a node", () => {
   const settings = settingsSchema.parse({

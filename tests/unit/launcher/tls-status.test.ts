@@ -1,6 +1,6 @@
 import { tlsRecord } from "../../../components/contract/tls.ts";
 import { tlsReport } from "../../../tools/launcher/status/tls.ts";
-import { clusterWith } from "../program/cluster.ts";
+import { clusterWith } from "../../support/mock-cluster.ts";
 
 test("the command that takes an unfinished step back can be pasted into a shell", async () => {
   const record = { apiVersion: "v1", kind: "ConfigMap", metadata: tlsRecord, data: { mode: "required" } };

@@ -15,7 +15,7 @@ test("docs/monitoring.md lists every alert (npm run docs regenerates it)", () =>
 test.each(Object.keys(panels) as DashboardName[])(
   "the dashboard %s is as generated (npm run docs/ writes it)",
   (name) => {
-    const file = path.join(project, "components/monitoring/dashboards", `${name}.json`);
+    const file = path.join(project, "components/layer/monitoring/dashboards", `${name}.json`);
     if (process.env["UPDATE_GOLDEN"]) writeFileSync(file, dashboard(name));
     expect(existsSync(file) && readFileSync(file, "utf8")).toBe(dashboard(name));
   },

@@ -1,9 +1,9 @@
 import { expect, test } from "@jest/globals";
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { searchWorkers } from "../../../components/search/endpoint.ts";
-import { workers } from "../../../components/search/pods.ts";
-import { runbookBlocks } from "../../e2e/support/runbook-blocks.ts";
+import { searchWorkers } from "../../../components/stores/search/endpoint.ts";
+import { workers } from "../../../components/stores/search/pods.ts";
+import { runbookBlocks } from "../../support/runbook-blocks.ts";
 
 const project = path.resolve(import.meta.dirname, "../../..");
 

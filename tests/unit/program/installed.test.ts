@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
 import { stringify } from "yaml";
-import { clusterWith } from "./cluster.ts";
+import { clusterWith } from "../../support/mock-cluster.ts";
 
 const project = path.resolve(import.meta.dirname, "../../..");
 

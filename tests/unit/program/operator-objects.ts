@@ -1,5 +1,5 @@
 /** What a cluster has of operators that somebody else runs. */
-import { named } from "./preflight.ts";
+import { named } from "../../support/preflight.ts";
 
 const plurals = {
   "postgresql.cnpg.io": ["clusters", "poolers", "databases", "publications", "backups", "scheduledbackups"],

@@ -12,7 +12,7 @@ const project = path.resolve(import.meta.dirname, "../../..");
 const program = `
   require("source-map-support/register");
   import("./components/workarounds/startup.ts")
-    .then(() => Promise.all([import("@pulumi/pulumi"), import("./components/kubernetes/config-files.ts")]))
+    .then(() => Promise.all([import("@pulumi/pulumi"), import("./components/kubernetes/objects/config-files.ts")]))
     .then(([{ log }, { fill }]) => {
       require("@pulumi/pulumi/runtime/settings").excessiveDebugOutput = true;
       log.debug("the password is ...");
@@ -26,7 +26,7 @@ test("the program starts without what it does not need, and its errors name thei
   const answer = execFileSync(process.execPath, node, { cwd: project, encoding: "utf8" });
   expect(answer).not.toContain("the password is");
   const { stack, loaded } = JSON.parse(answer) as { readonly stack: string; readonly loaded: readonly string[] };
-  const file = "components/kubernetes/config-files.ts";
+  const file = "components/kubernetes/objects/config-files.ts";
   const lines = readFileSync(path.join(project, file), "utf8").split("\n");
   const line = lines.findIndex((text) => text.includes("no value for placeholder")) + 1;
   expect(stack).toContain(`${file}:${String(line)}:`);

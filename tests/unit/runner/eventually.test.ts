@@ -1,4 +1,4 @@
-import { eventually } from "../../e2e/support/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 
 /** Only the tests that wait in vain wait that long. */
 const impatient = { timeout: 0.2, interval: 0.01 };

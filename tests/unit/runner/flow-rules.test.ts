@@ -1,7 +1,7 @@
 import { namespaces, operatorsNamespace } from "../../../components/contract/names.ts";
-import { flows } from "../../../components/network/flows.ts";
+import { flows } from "../../../components/layer/network/flows.ts";
 import { settingsSchema } from "../../../components/settings/schema.ts";
-import { allows, type Place, type Rules } from "../../e2e/support/flow-rules.ts";
+import { allows, type Place, type Rules } from "../../support/flow-rules.ts";
 
 const settings = settingsSchema.parse({
   cluster: { context: "any" },

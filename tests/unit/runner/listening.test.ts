@@ -1,5 +1,5 @@
 import { createServer, type AddressInfo, type Server } from "node:net";
-import { listeningPorts } from "../../e2e/support/listening.ts";
+import { listeningPorts } from "../../support/listening.ts";
 
 const servers: Server[] = [];
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "@jest/globals";
-import type { Write } from "./model-database.ts";
+import type { Write } from "../../support/search/model-database.ts";
 import { fill, Model } from "./model.ts";
 
 const hour = 3_600_000;

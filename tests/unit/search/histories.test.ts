@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
 import fc from "fast-check";
-import { commands } from "../../../components/search/worker/report.ts";
-import type { Table, Write } from "./model-database.ts";
+import { commands } from "../../../components/stores/search/worker/report.ts";
+import type { Table, Write } from "../../support/search/model-database.ts";
 import { Failure } from "./model-stores.ts";
 import { fill, Model } from "./model.ts";
 

@@ -1,10 +1,10 @@
-import "./kafka-library.ts";
+import "../../support/search/kafka-library.ts";
 import { afterEach, beforeEach, expect, test } from "@jest/globals";
-import { KafkaBrokers } from "../../../components/search/worker/brokers.ts";
-import { Topics } from "../../../components/search/worker/kafka.ts";
-import type { Batch, Log, Positions } from "../../../components/search/worker/parts.ts";
-import { eventually } from "../../e2e/support/eventually.ts";
-import { MockKafka } from "./broker.ts";
+import { KafkaBrokers } from "../../../components/stores/search/worker/brokers.ts";
+import { Topics } from "../../../components/stores/search/worker/kafka.ts";
+import type { Batch, Log, Positions } from "../../../components/stores/search/worker/parts.ts";
+import { eventually } from "../../support/eventually.ts";
+import { MockKafka } from "../../support/search/broker.ts";
 
 let kafka: MockKafka;
 let topics: Topics;

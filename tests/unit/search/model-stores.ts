@@ -1,5 +1,5 @@
 /** Kafka and Typesense in memory. */
-import type { Change, Index, Log, Positions } from "../../../components/search/worker/parts.ts";
+import type { Change, Index, Log, Positions } from "../../../components/stores/search/worker/parts.ts";
 
 /** Topics of one partition. */
 export class ModelLog implements Log {

@@ -1,9 +1,9 @@
 /** A collection between the stores in memory, with a clock of its own. */
-import { Collection } from "../../../components/search/worker/collection.ts";
-import { Uncertain } from "../../../components/search/worker/errors.ts";
-import type { Change, Parts } from "../../../components/search/worker/parts.ts";
-import { Turns } from "../../../components/search/worker/sharing.ts";
-import { declared, ModelDatabase, type Write } from "./model-database.ts";
+import { Collection } from "../../../components/stores/search/worker/collection.ts";
+import { Uncertain } from "../../../components/stores/search/worker/errors.ts";
+import type { Change, Parts } from "../../../components/stores/search/worker/parts.ts";
+import { Turns } from "../../../components/stores/search/worker/sharing.ts";
+import { declared, ModelDatabase, type Write } from "../../support/search/model-database.ts";
 import { Failure, Missing, ModelIndex, ModelLog } from "./model-stores.ts";
 
 export class Model {

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { InvalidSettings, readSettings } from "../../../components/settings/index.ts";
 import { podsIn, shortcomings } from "../golden/invariants.ts";
-import { planOf } from "../golden/plan.ts";
+import { planOf } from "../../support/golden/plan.ts";
 
 const fields = [{ name: "title", type: "string" }];
 const changes = { "sale.products": "id", "public.categories": "sale.products.category_id" };
@@ -91,9 +91,9 @@ describe("a preview", () => {
 test("`npm ci --omit=dev` installs what a preview bundles the workers' program with", () => {
   const root = path.resolve(import.meta.dirname, "../../..");
   const read = (...names: readonly string[]) => readFileSync(path.join(root, ...names), "utf8");
-  const imported = readdirSync(path.join(root, "components/search"), { recursive: true, encoding: "utf8" })
+  const imported = readdirSync(path.join(root, "components/stores/search"), { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".ts"))
-    .flatMap((file) => read("components/search", file).match(/(?<= from ")(?!node:|\.|@pulumi)[^"]+/g) ?? []);
+    .flatMap((file) => read("components/stores/search", file).match(/(?<= from ")(?!node:|\.|@pulumi)[^"]+/g) ?? []);
   const { dependencies } = JSON.parse(read("package.json")) as { dependencies: object };
   expect(imported).toContain("esbuild");
   expect(imported.filter((name) => !(name in dependencies))).toEqual([]);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "@jest/globals";
-import { changeOf } from "../../../components/search/worker/events.ts";
-import { metricsOf, statusOf, type Posted } from "../../../components/search/worker/report.ts";
+import { changeOf } from "../../../components/stores/search/worker/events.ts";
+import { metricsOf, statusOf, type Posted } from "../../../components/stores/search/worker/report.ts";
 
 describe("a report", () => {
   const now = 1e12;

@@ -4,9 +4,9 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import { replaceKey } from "../../../components/search/worker/keys.ts";
-import { TypesenseIndex } from "../../../components/search/worker/typesense.ts";
-import { declared } from "./model-database.ts";
+import { replaceKey } from "../../../components/stores/search/worker/keys.ts";
+import { TypesenseIndex } from "../../../components/stores/search/worker/typesense.ts";
+import { declared } from "../../support/search/model-database.ts";
 
 /** By method and URL. */
 let answers: Record<string, object | string>;

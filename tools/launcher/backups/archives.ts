@@ -1,8 +1,8 @@
 /** What the bucket really has of PostgreSQL. The operator's objects know neither a missing WAL file nor an earlier layer's clusters. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import type { ClusterApi } from "../../../components/cluster/api.ts";
-import { storeCheck } from "../../../components/postgresql/cloudnative-pg/endpoints.ts";
+import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
+import { storeCheck } from "../../../components/stores/postgresql/cloudnative-pg/endpoints.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { askStore, shortJob } from "../restore/stored.ts";
 import type { ObjectStoreObject } from "./objects.ts";
@@ -26,7 +26,10 @@ interface CheckJob {
   readonly spec: { readonly template: { readonly spec: { readonly containers: readonly object[] } } };
 }
 
-const script = path.join(import.meta.dirname, "../../../components/postgresql/cloudnative-pg/archive/archive.py");
+const script = path.join(
+  import.meta.dirname,
+  "../../../components/stores/postgresql/cloudnative-pg/archive/archive.py",
+);
 
 /** Asks the store by a copy of the Job that checks it. @returns why it could not, as text */
 export async function listArchives(

@@ -1,6 +1,6 @@
 /** What the Jobs of the recovery drill say. Without I/O. */
-import { backupAnnotations } from "../../../components/object-store/annotations.ts";
-import { drill, drillName } from "../../../components/postgresql/cloudnative-pg/endpoints.ts";
+import { backupAnnotations } from "../../../components/stores/common/object-store/annotations.ts";
+import { drill, drillName } from "../../../components/stores/postgresql/cloudnative-pg/endpoints.ts";
 import { duration, seconds } from "./duration.ts";
 import { conditionOf, hanging, type JobObject, type JobObjects, type PodObject } from "./jobs.ts";
 import { time } from "./table.ts";

@@ -1,7 +1,7 @@
 /** What is known about backups that Jobs make, as a report. Without I/O. */
-import { backupAnnotations } from "../../../components/object-store/annotations.ts";
-import { redisBackup, redisRestore } from "../../../components/redis/endpoint.ts";
-import { typesenseBackup, typesenseRestore } from "../../../components/typesense/endpoint.ts";
+import { backupAnnotations } from "../../../components/stores/common/object-store/annotations.ts";
+import { redisBackup, redisRestore } from "../../../components/stores/redis/endpoint.ts";
+import { typesenseBackup, typesenseRestore } from "../../../components/stores/typesense/endpoint.ts";
 import { duration, seconds } from "./duration.ts";
 import { newestFirst, type BaseBackup, type ServerReport } from "./report.ts";
 

@@ -1,7 +1,7 @@
 /** What is known about the backups of PostgreSQL, as a report. Without I/O. */
-import { barmanPlugin, limitAnnotations } from "../../../components/postgresql/cloudnative-pg/backup-store.ts";
-import { isHibernated } from "../../../components/postgresql/cloudnative-pg/clusters.ts";
-import { namespace } from "../../../components/postgresql/cloudnative-pg/names.ts";
+import { barmanPlugin, limitAnnotations } from "../../../components/stores/postgresql/cloudnative-pg/backup-store.ts";
+import { isHibernated } from "../../../components/stores/postgresql/cloudnative-pg/clusters.ts";
+import { namespace } from "../../../components/stores/postgresql/cloudnative-pg/names.ts";
 import { duration, seconds } from "./duration.ts";
 import type { Archiver, BackupObject, ClusterObject, ObjectStoreObject, PostgresqlBackups } from "./objects.ts";
 import { newestFirst, type BackupState, type BaseBackup, type ServerReport } from "./report.ts";

@@ -1,10 +1,10 @@
 /** Reads what a cluster knows about its backups. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import type { ClusterApi } from "../../../components/cluster/api.ts";
+import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
 import { psql } from "../../../components/contract/psql.ts";
-import { isHibernated } from "../../../components/postgresql/cloudnative-pg/clusters.ts";
-import { namespace } from "../../../components/postgresql/cloudnative-pg/names.ts";
+import { isHibernated } from "../../../components/stores/postgresql/cloudnative-pg/clusters.ts";
+import { namespace } from "../../../components/stores/postgresql/cloudnative-pg/names.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { storedBackups } from "../restore/stored.ts";

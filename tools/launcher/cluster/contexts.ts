@@ -1,7 +1,7 @@
 /** Contexts of the user's kubeconfig. */
 import path from "node:path";
-import { contextsIn, readEntries } from "../../../components/cluster/kubeconfig-entries.ts";
-import { kubeconfigFiles } from "../../../components/cluster/kubeconfig-files.ts";
+import { contextsIn, readEntries } from "../../../components/kubernetes/client/kubeconfig-entries.ts";
+import { kubeconfigFiles } from "../../../components/kubernetes/client/kubeconfig-files.ts";
 
 /** The names of all contexts. */
 export const contextNames = (): readonly string[] => contextsIn(readEntries(kubeconfigFiles()));

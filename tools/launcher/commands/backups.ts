@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util";
 import path from "node:path";
-import { openClusterApi } from "../../../components/cluster/api.ts";
-import { namespace } from "../../../components/postgresql/cloudnative-pg/names.ts";
+import { openClusterApi } from "../../../components/kubernetes/client/api.ts";
+import { namespace } from "../../../components/stores/postgresql/cloudnative-pg/names.ts";
 import { listArchives, withArchives } from "../backups/archives.ts";
 import { drillReport } from "../backups/drill.ts";
 import { jobReports } from "../backups/jobs.ts";

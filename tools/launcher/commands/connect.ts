@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { openClusterApi } from "../../../components/cluster/api.ts";
+import { openClusterApi } from "../../../components/kubernetes/client/api.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
 import { contextOf } from "../cluster/contexts.ts";
 import { forward, loginOf, type Kubectl } from "../cluster/kubectl.ts";

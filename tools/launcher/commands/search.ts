@@ -1,6 +1,6 @@
-import { workerCommand, workers } from "../../../components/search/pods.ts";
-import { searchWorkers } from "../../../components/search/endpoint.ts";
-import { commands } from "../../../components/search/worker/report.ts";
+import { workerCommand, workers } from "../../../components/stores/search/pods.ts";
+import { searchWorkers } from "../../../components/stores/search/endpoint.ts";
+import { commands } from "../../../components/stores/search/worker/report.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { commandsFor, type Target } from "../pulumi/target.ts";

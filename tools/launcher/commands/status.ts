@@ -1,10 +1,10 @@
 import type { V1ConfigMap, V1Node } from "@kubernetes/client-node";
-import { openClusterApi, type ClusterApi, type List } from "../../../components/cluster/api.ts";
+import { openClusterApi, type ClusterApi, type List } from "../../../components/kubernetes/client/api.ts";
 import { hostAndPort } from "../../../components/contract/address.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
-import { drillName } from "../../../components/postgresql/cloudnative-pg/endpoints.ts";
-import { searchWorkers } from "../../../components/search/endpoint.ts";
-import { workers } from "../../../components/search/pods.ts";
+import { drillName } from "../../../components/stores/postgresql/cloudnative-pg/endpoints.ts";
+import { searchWorkers } from "../../../components/stores/search/endpoint.ts";
+import { workers } from "../../../components/stores/search/pods.ts";
 import { status } from "../../local/index.ts";
 import { jobStores } from "../backups/jobs.ts";
 import { verifyServers, type Served } from "../status/certificates.ts";

@@ -1,5 +1,5 @@
 /** The Kubernetes objects that the stack's state declares. */
-import type { LiveObject, ObjectReference } from "../../../components/cluster/api.ts";
+import type { LiveObject, ObjectReference } from "../../../components/kubernetes/client/api.ts";
 import type { ExportedState, StateResource } from "./exported-state.ts";
 
 /** A value that must not be shown. */

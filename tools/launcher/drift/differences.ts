@@ -4,7 +4,7 @@
  * update, because it writes quantities and defaults in its own way.
  */
 import { isDeepStrictEqual } from "node:util";
-import type { LiveObject } from "../../../components/cluster/api.ts";
+import type { LiveObject } from "../../../components/kubernetes/client/api.ts";
 import { Hidden, type Declared } from "./declared.ts";
 
 interface Field {

@@ -1,6 +1,6 @@
 /** Finds objects that differ from what the stack declares, because somebody changed or deleted them. */
-import type { ClusterApi, LiveObject, ObjectReference } from "../../../components/cluster/api.ts";
-import { until } from "../../../components/cluster/until.ts";
+import type { ClusterApi, LiveObject, ObjectReference } from "../../../components/kubernetes/client/api.ts";
+import { until } from "../../../components/kubernetes/client/until.ts";
 import type { PhaseLog } from "../../local/report.ts";
 import { declaredObjects, type Declared } from "./declared.ts";
 import { differences } from "./differences.ts";

@@ -1,7 +1,7 @@
 /** Workloads that do not have the pods that the stack declares. */
-import type { ClusterApi, LiveObject, ObjectReference } from "../../../components/cluster/api.ts";
-import { readRefusedPods } from "../../../components/cluster/refused-pods.ts";
-import { isHibernated } from "../../../components/postgresql/cloudnative-pg/clusters.ts";
+import type { ClusterApi, LiveObject, ObjectReference } from "../../../components/kubernetes/client/api.ts";
+import { readRefusedPods } from "../../../components/kubernetes/client/refused-pods.ts";
+import { isHibernated } from "../../../components/stores/postgresql/cloudnative-pg/clusters.ts";
 import type { Declared } from "./declared.ts";
 import { nameOf } from "./drift.ts";
 

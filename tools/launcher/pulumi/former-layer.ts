@@ -1,5 +1,5 @@
 /** What a data layer from before the first release needs, so that an update can continue it. */
-import type { ClusterApi, LiveObject, PatchOperation } from "../../../components/cluster/api.ts";
+import type { ClusterApi, LiveObject, PatchOperation } from "../../../components/kubernetes/client/api.ts";
 import { declaredObjects } from "../drift/declared.ts";
 import type { ExportedState } from "../drift/exported-state.ts";
 

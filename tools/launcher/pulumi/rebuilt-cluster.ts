@@ -1,4 +1,4 @@
-import type { ClusterApi } from "../../../components/cluster/api.ts";
+import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
 import { mark } from "../../../components/ownership/state-refusals.ts";
 import { declaredObjects } from "../drift/declared.ts";
 import type { ExportedState } from "../drift/exported-state.ts";

@@ -1,8 +1,8 @@
 /** `pulumi up`, including recovery after an interrupted run and the repair of what somebody changed or deleted. */
 import { rm, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { openClusterApi, type ClusterApi } from "../../../components/cluster/api.ts";
-import { until } from "../../../components/cluster/until.ts";
+import { openClusterApi, type ClusterApi } from "../../../components/kubernetes/client/api.ts";
+import { until } from "../../../components/kubernetes/client/until.ts";
 import {
   certManagerNamespace,
   namespaces,

@@ -1,4 +1,4 @@
-import { openClusterApi, type ClusterApi } from "../../../components/cluster/api.ts";
+import { openClusterApi, type ClusterApi } from "../../../components/kubernetes/client/api.ts";
 import { isOfDataLayer } from "../../../components/contract/names.ts";
 import { isDefault, type Claim, type StorageClass } from "../../../components/preflight/storage.ts";
 

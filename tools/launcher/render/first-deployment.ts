@@ -1,16 +1,16 @@
 /** Makes the layer as for an empty cluster. It assumes what `prepareDataLayer` would ask the cluster, and downloads nothing. */
 import { existsSync } from "node:fs";
-import { ClusterApi } from "../../../components/cluster/api.ts";
+import { ClusterApi } from "../../../components/kubernetes/client/api.ts";
 import { log } from "../../../components/contract/messages.ts";
 import { namespaces } from "../../../components/contract/names.ts";
 import { DataLayer } from "../../../components/data-layer.ts";
-import * as installed from "../../../components/operators/installed.ts";
-import { type Manifests, parseManifest, readManifest } from "../../../components/operators/manifest.ts";
-import { withFewerRights } from "../../../components/operators/rights.ts";
-import { choosePlacement } from "../../../components/placement/choose.ts";
+import * as installed from "../../../components/layer/operators/installed.ts";
+import { type Manifests, parseManifest, readManifest } from "../../../components/layer/operators/manifest.ts";
+import { withFewerRights } from "../../../components/layer/operators/rights.ts";
+import { choosePlacement } from "../../../components/layer/placement/choose.ts";
 import { monitoringInUse, type Settings } from "../../../components/settings/index.ts";
 import * as releases from "../../../components/settings/operators.ts";
-import { planTls } from "../../../components/tls/plan.ts";
+import { planTls } from "../../../components/layer/tls/plan.ts";
 import { unchecked } from "./record.ts";
 import type { Note } from "./settings.ts";
 

@@ -1,8 +1,8 @@
 /** Turns recorded resources into Kubernetes objects that have no secret, and nothing that differs between two runs. */
 import { runtime } from "@pulumi/pulumi";
 import { tlsRecord, trustedCa, type TlsRecord } from "../../../components/contract/tls.ts";
-import type { ManifestObject } from "../../../components/operators/manifest.ts";
-import { sha256 } from "../../../components/passwords/digest.ts";
+import type { ManifestObject } from "../../../components/layer/operators/manifest.ts";
+import { sha256 } from "../../../components/stores/common/passwords/digest.ts";
 import { isMapping, type Mapping } from "../../../components/settings/merge-patch.ts";
 import { passwordOf, type Planned } from "./record.ts";
 

@@ -1,6 +1,6 @@
 /** Runs a Pulumi program without engine, providers or cluster. `npm run render` and the golden tests both use it. */
 import * as pulumi from "@pulumi/pulumi";
-import type { ClusterApi } from "../../../components/cluster/api.ts";
+import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
 
 /** A resource as the program asks for it. */
 export interface Planned {

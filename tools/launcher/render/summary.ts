@@ -1,8 +1,8 @@
 /** The sections of the summary that `npm run render` prints beside the objects. */
-import { bytes, cores } from "../../../components/capacity/amounts.ts";
-import { added, type Sum, sumOf } from "../../../components/capacity/sums.ts";
-import { workloadsOf } from "../../../components/capacity/workloads.ts";
-import { installsBarmanCloud, installsOperators } from "../../../components/operators/installed.ts";
+import { bytes, cores } from "../../../components/layer/capacity/amounts.ts";
+import { added, type Sum, sumOf } from "../../../components/layer/capacity/sums.ts";
+import { workloadsOf } from "../../../components/layer/capacity/workloads.ts";
+import { installsBarmanCloud, installsOperators } from "../../../components/layer/operators/installed.ts";
 import { withRegistry } from "../../../components/settings/images.ts";
 import type { Settings } from "../../../components/settings/index.ts";
 import type { Rendered } from "./objects.ts";

@@ -1,5 +1,5 @@
 /** The Jobs that restore backups: each is made from a CronJob that never runs by itself. */
-import { until } from "../../../components/cluster/until.ts";
+import { until } from "../../../components/kubernetes/client/until.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { outputOf, run } from "../programs.ts";
 import { print } from "../terminal/print.ts";

@@ -1,4 +1,4 @@
-import { redisRestore } from "../../../components/redis/endpoint.ts";
+import { redisRestore } from "../../../components/stores/redis/endpoint.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { runJob } from "./job.ts";
 import type { RestoreOptions } from "./options.ts";

@@ -67,7 +67,10 @@ export function listJob({ metadata, spec }: RestoreTemplate): object {
   const download = [...(pod.initContainers ?? []), ...pod.containers].find(({ name }) => name === "download");
   if (download === undefined) throw new Error(`the CronJob ${metadata.name} has no container "download"`);
   const isKept = ({ name }: { readonly name: string }) => name === CA;
-  const script = readFileSync(path.join(import.meta.dirname, "../../../components/object-store/list.sh"), "utf8");
+  const script = readFileSync(
+    path.join(import.meta.dirname, "../../../components/stores/common/object-store/list.sh"),
+    "utf8",
+  );
   const container = {
     ...download,
     name: "list",

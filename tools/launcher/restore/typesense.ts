@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { tlsFiles } from "../../../components/contract/tls.ts";
-import { backupAnnotations } from "../../../components/object-store/annotations.ts";
-import { claimOf, typesense, typesenseRestore } from "../../../components/typesense/endpoint.ts";
+import { backupAnnotations } from "../../../components/stores/common/object-store/annotations.ts";
+import { claimOf, typesense, typesenseRestore } from "../../../components/stores/typesense/endpoint.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { outputOf, run } from "../programs.ts";
 import { print } from "../terminal/print.ts";
@@ -76,7 +76,7 @@ async function nodesOf(kubectl: Kubectl): Promise<number> {
 
 /** @throws Error if there are collections, or if that is not known */
 async function refuseCollections(kubectl: Kubectl): Promise<void> {
-  const script = readFileSync(path.join(import.meta.dirname, "../../../components/typesense/http.sh"), "utf8");
+  const script = readFileSync(path.join(import.meta.dirname, "../../../components/stores/typesense/http.sh"), "utf8");
   const trust = `[ ! -e ${tlsFiles.ca} ] || TLS_CA=${tlsFiles.ca}`;
   // kubectl prefers a ready pod of the Service.
   const exec = [

@@ -4,11 +4,11 @@ import type { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import net from "node:net";
 import tls from "node:tls";
-import { withLabels, type ClusterApi, type Sent } from "../../../components/cluster/api.ts";
+import { withLabels, type ClusterApi, type Sent } from "../../../components/kubernetes/client/api.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
 import { invalidity, modeAnnotation, tlsRecord, trustedCa } from "../../../components/contract/tls.ts";
-import { kafka } from "../../../components/kafka/statefulset/endpoint.ts";
-import { redis } from "../../../components/redis/endpoint.ts";
+import { kafka } from "../../../components/stores/kafka/statefulset/endpoint.ts";
+import { redis } from "../../../components/stores/redis/endpoint.ts";
 import { forward, type Kubectl } from "../cluster/kubectl.ts";
 import type { LostPods } from "./pods-on-lost-nodes.ts";
 

@@ -1,9 +1,9 @@
 /** Who still connects in clear text at `tls.mode: offered`. Kafka and Typesense cannot tell. */
 import type { V1Pod } from "@kubernetes/client-node";
-import type { ClusterApi, Sent } from "../../../components/cluster/api.ts";
+import type { ClusterApi, Sent } from "../../../components/kubernetes/client/api.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
 import { isPartOfDataLayer } from "../../../components/contract/names.ts";
-import { redis } from "../../../components/redis/endpoint.ts";
+import { redis } from "../../../components/stores/redis/endpoint.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { clientCommand } from "../connect/client.ts";
 import { watchedNamespaces } from "../pulumi/stack.ts";

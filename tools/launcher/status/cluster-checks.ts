@@ -1,6 +1,6 @@
 /** The parts of `npm run status` about operators, backups and drift. */
-import type { ClusterApi } from "../../../components/cluster/api.ts";
-import { namespace as postgresql } from "../../../components/postgresql/cloudnative-pg/names.ts";
+import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
+import { namespace as postgresql } from "../../../components/stores/postgresql/cloudnative-pg/names.ts";
 import { drillReport } from "../backups/drill.ts";
 import { jobReports } from "../backups/jobs.ts";
 import { readJobBackups, readJobObjects } from "../backups/read.ts";

@@ -1,5 +1,5 @@
 /** Containers that the kernel has killed for memory. Their logs do not say so. */
-import type { PodStatus } from "../../../components/cluster/container-problems.ts";
+import type { PodStatus } from "../../../components/kubernetes/client/container-problems.ts";
 import { ofAllStores } from "../../../components/settings/store-names.ts";
 
 /** The settings with the resources of containers, by `POD/CONTAINER`. */

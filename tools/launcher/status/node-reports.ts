@@ -8,7 +8,7 @@ import {
   nodesOf,
   takesPods,
   zoneOf,
-} from "../../../components/placement/nodes.ts";
+} from "../../../components/layer/placement/nodes.ts";
 import type { Pod } from "./pod-lines.ts";
 import { failure, joined, reported, row, warning, type Detail, type Report } from "./report.ts";
 import { runbook } from "./runbook.ts";

@@ -1,6 +1,6 @@
 /** What operators say about the objects that they run: Strimzi, cert-manager, and the Barman Cloud plugin. */
-import type { ClusterApi } from "../../../components/cluster/api.ts";
-import { isHibernated } from "../../../components/postgresql/cloudnative-pg/clusters.ts";
+import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
+import { isHibernated } from "../../../components/stores/postgresql/cloudnative-pg/clusters.ts";
 import type { ClusterObject } from "../backups/objects.ts";
 
 interface OperatedObject {

@@ -4,9 +4,9 @@ import {
   exitReasons,
   problemLine,
   type PodStatus,
-} from "../../../components/cluster/container-problems.ts";
+} from "../../../components/kubernetes/client/container-problems.ts";
 import { isPartOfDataLayer } from "../../../components/contract/names.ts";
-import type { NodeChoice } from "../../../components/placement/nodes.ts";
+import type { NodeChoice } from "../../../components/layer/placement/nodes.ts";
 import { type FailedProbe, latestProbeFailures } from "./failed-probes.ts";
 import { killedForMemory } from "./memory.ts";
 import { failure, firstFew, warning, type Problem } from "./report.ts";

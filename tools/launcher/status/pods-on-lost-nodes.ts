@@ -1,6 +1,6 @@
 import type { V1Deployment, V1Node, V1Service } from "@kubernetes/client-node";
-import type { ClusterApi } from "../../../components/cluster/api.ts";
-import { isLost, nameOf } from "../../../components/placement/nodes.ts";
+import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
+import { isLost, nameOf } from "../../../components/layer/placement/nodes.ts";
 import { isFine, type Pod } from "./pod-lines.ts";
 
 const commandForServer =

@@ -1,8 +1,8 @@
-import type { ClusterApi } from "../../../components/cluster/api.ts";
+import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
 import { expiryWarningDays, tlsRecord, type TlsRecord } from "../../../components/contract/tls.ts";
 import { settingAt } from "../../../components/settings/commands.ts";
-import { readServers } from "../../../components/tls/live-servers.ts";
-import { cutOffByStep } from "../../../components/tls/steps.ts";
+import { readServers } from "../../../components/layer/tls/live-servers.ts";
+import { cutOffByStep } from "../../../components/layer/tls/steps.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { pulumiHint, startHint, type Target } from "../pulumi/target.ts";
 import type { Served } from "./certificates.ts";

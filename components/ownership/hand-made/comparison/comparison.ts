@@ -1,5 +1,5 @@
 /** Refuses the takeover of a hand-made layer for everything that it would drop and does not know to be harmless. */
-import type { ClusterApi, ObjectReference } from "../../../cluster/api.ts";
+import type { ClusterApi, ObjectReference } from "../../../kubernetes/client/api.ts";
 import { isOfDataLayer } from "../../../contract/names.ts";
 import type { FormerCapture } from "../facts.ts";
 import { Connections } from "./connections.ts";

@@ -2,7 +2,7 @@
  * Compares the connections that network policies allow before and after the takeover. Their text cannot be compared: the
  * specification has only a table, which everybody writes down differently.
  */
-import type { LiveObject } from "../../../cluster/api.ts";
+import type { LiveObject } from "../../../kubernetes/client/api.ts";
 import { namespaces } from "../../../contract/names.ts";
 import type { Difference } from "./difference.ts";
 import type { Layers } from "./inventory.ts";

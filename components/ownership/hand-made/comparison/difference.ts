@@ -1,5 +1,5 @@
 /** What a takeover would drop, and how the user accepts that. */
-import type { LiveObject, ObjectReference } from "../../../cluster/api.ts";
+import type { LiveObject, ObjectReference } from "../../../kubernetes/client/api.ts";
 import { shellWord } from "../../../settings/shell-word.ts";
 
 export interface Difference {

@@ -1,6 +1,6 @@
 /** What the consumers of a hand-made connector would find changed, whether its configuration names it or a default does. */
 import { setCommand } from "../../../settings/commands.ts";
-import type { LiveObject } from "../../../cluster/api.ts";
+import type { LiveObject } from "../../../kubernetes/client/api.ts";
 import type { ConnectorConfig } from "../connectors.ts";
 import { positionLoss, type FormerCapture, type FormerTable } from "../facts.ts";
 import type { Difference } from "./difference.ts";

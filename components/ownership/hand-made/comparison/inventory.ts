@@ -1,7 +1,7 @@
 /** The objects of the cluster, and those that the program plans. */
 import type { V1Container, V1PodSpec } from "@kubernetes/client-node";
 import * as pulumi from "@pulumi/pulumi";
-import { statusOf, type ClusterApi, type LiveObject, type ObjectReference } from "../../../cluster/api.ts";
+import { statusOf, type ClusterApi, type LiveObject, type ObjectReference } from "../../../kubernetes/client/api.ts";
 import { namespaces } from "../../../contract/names.ts";
 import { titleOf } from "./difference.ts";
 import type { Labels, Selector } from "./selector.ts";

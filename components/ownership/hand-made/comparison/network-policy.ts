@@ -1,6 +1,6 @@
 /** Evaluates NetworkPolicies. */
 import { BlockList } from "node:net";
-import type { LiveObject } from "../../../cluster/api.ts";
+import type { LiveObject } from "../../../kubernetes/client/api.ts";
 import { portOf, type Pod, type Time } from "./pods.ts";
 import { selects, type Labels, type Selector } from "./selector.ts";
 

@@ -1,6 +1,6 @@
 /** The pods of the layer's namespaces, as selectors see them before and after the takeover. */
 import type { V1ContainerPort } from "@kubernetes/client-node";
-import type { LiveObject } from "../../../cluster/api.ts";
+import type { LiveObject } from "../../../kubernetes/client/api.ts";
 import { isOfDataLayer } from "../../../contract/names.ts";
 import type { Inventory, Layers, Template, Workload } from "./inventory.ts";
 import { selects, type Labels } from "./selector.ts";

@@ -1,5 +1,5 @@
 /** Objects that stay, and whose selectors would no longer find the servers' pods. Network policies: see connections.ts. */
-import type { LiveObject } from "../../../cluster/api.ts";
+import type { LiveObject } from "../../../kubernetes/client/api.ts";
 import { argumentsFor, kubectl, type Difference } from "./difference.ts";
 import type { Inventory, Kind, Layers } from "./inventory.ts";
 import { identityOf, podsOfWorkload, templateOf, type Pod } from "./pods.ts";

@@ -1,6 +1,6 @@
 /** What Services would no longer offer. */
 import type { V1ServicePort, V1ServiceSpec } from "@kubernetes/client-node";
-import type { LiveObject } from "../../../cluster/api.ts";
+import type { LiveObject } from "../../../kubernetes/client/api.ts";
 import { stepFor } from "../../takeover-plan.ts";
 import type { Difference } from "./difference.ts";
 import type { Layers } from "./inventory.ts";

@@ -1,6 +1,6 @@
 /** Compares a hand-made server with its successor and with the specification. */
-import type { ClusterApi } from "../../../cluster/api.ts";
-import { NoAnswer } from "../../../cluster/exec.ts";
+import type { ClusterApi } from "../../../kubernetes/client/api.ts";
+import { NoAnswer } from "../../../kubernetes/client/exec.ts";
 import { setCommand } from "../../../settings/commands.ts";
 import { parseQuantity } from "../../../settings/quantity.ts";
 import { liveConfiguration, plannedConfiguration, type Ask } from "./configuration.ts";

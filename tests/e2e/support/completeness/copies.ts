@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ApplicationPod } from "../application-pod.ts";
-import { examplesIn } from "../clients-page.ts";
-import { eventually } from "../eventually.ts";
+import { examplesIn } from "../../../support/clients-page.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { exec } from "../kubernetes.ts";
 import { database } from "../postgresql.ts";
 import type { Running } from "../running.ts";

@@ -1,6 +1,6 @@
 /** The promise of docs/events.md, for each way in which rows are sent or a position is dropped, and for each interruption. */
 import { debezium, loseSlot } from "../cdc.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { exec, follow, kubectl, list, type Named, type Pod } from "../kubernetes.ts";
 import { launch, tryLaunch } from "../launcher.ts";
 import { testOnLocal } from "../on-local.ts";

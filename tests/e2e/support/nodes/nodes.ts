@@ -3,7 +3,7 @@ import { type NodeSpec, readSpec } from "../../../../tools/local/node/spec.ts";
 import { anyVolumeLabel, workersOf } from "../../../../tools/local/node/topology.ts";
 import { cutOffWorker, killWorker, startWorker } from "../../../../tools/local/workers.ts";
 import { read } from "../api-server.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { get, kubectl, type Named, type Pod } from "../kubernetes.ts";
 import { session } from "../session.ts";
 

@@ -1,5 +1,5 @@
 /** Where the pods of stack `local-production` are on three workers. */
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { isReady, list, type Pod } from "../kubernetes.ts";
 import { launch } from "../launcher.ts";
 import { isWhole, sql } from "../production/cluster.ts";

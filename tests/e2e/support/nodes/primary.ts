@@ -1,4 +1,4 @@
-import { attempt, type Result } from "../command.ts";
+import { attempt, type Result } from "../../../support/command.ts";
 import { database } from "../postgresql.ts";
 
 /** Runs SQL in the container of a server's process, where kubectl cannot reach. Gives up after so many seconds. */

@@ -10,7 +10,7 @@ import tls from "node:tls";
 import { Cluster } from "ioredis";
 import { Kafka, logLevel, Partitioners } from "kafkajs";
 import pg from "pg";
-import { within } from "../../../../components/search/worker/errors.ts";
+import { within } from "../../../../components/stores/search/worker/errors.ts";
 import { fetchTypesense, kafkaOptions, kcatArguments, postgresqlOptions, redisArguments } from "../store-options.ts";
 
 const [command] = process.argv.slice(2);

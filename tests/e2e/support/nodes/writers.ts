@@ -1,7 +1,7 @@
 /** Clients that write to every store while nodes fail: see `writers.mjs`. They run on the control node. */
 import { forWriters, setAll } from "../../../suites/settings.ts";
 import { ApplicationPod } from "../application-pod.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { sql } from "../production/cluster.ts";
 import type { Running } from "../running.ts";
 import { pulumi } from "../stack.ts";

@@ -1,5 +1,5 @@
-import type { Result } from "../command.ts";
-import { eventually } from "../eventually.ts";
+import type { Result } from "../../../support/command.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { get, kubectl, type KubernetesObject } from "../kubernetes.ts";
 import { tryLaunch } from "../launcher.ts";
 

@@ -1,5 +1,5 @@
 import { type ChangeEvent, type Running, start } from "../cdc.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { isReady, kubectl, list, type Named, type Pod } from "../kubernetes.ts";
 import { type Login, tryQuery } from "../postgresql.ts";
 import { startWriter } from "../writer.ts";

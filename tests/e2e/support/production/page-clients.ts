@@ -1,4 +1,4 @@
-import { sections } from "../clients-page.ts";
+import { sections } from "../../../support/clients-page.ts";
 import { exec, type Named } from "../kubernetes.ts";
 import { startIn } from "../running.ts";
 

@@ -1,4 +1,4 @@
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { containerProcess } from "../processes.ts";
 import {
   type ClusterNode,

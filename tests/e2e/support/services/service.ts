@@ -6,8 +6,8 @@ import { readSpec } from "../../../../tools/local/node/spec.ts";
 import { importImages } from "../../../../tools/local/startup.ts";
 import { pidOf } from "../../../../tools/local/workers.ts";
 import { ApplicationPod } from "../application-pod.ts";
-import { drizzleExamples, sections } from "../clients-page.ts";
-import { eventually } from "../eventually.ts";
+import { drizzleExamples, sections } from "../../../support/clients-page.ts";
+import { eventually } from "../../../support/eventually.ts";
 import type { Running } from "../running.ts";
 import { session } from "../session.ts";
 

@@ -1,7 +1,7 @@
 /** A layer that begins at `required`, with certificates that are about to end. */
 import { mandatoryPolicies } from "../../../../tools/launcher/pulumi/policy-pack.ts";
 import { ApplicationPod } from "../application-pod.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { kubectl } from "../kubernetes.ts";
 import { tryLaunch } from "../launcher.ts";
 import { configureWriters, type Writers } from "../nodes/writers.ts";

@@ -1,5 +1,5 @@
 /** From `off` to `required`, a renewal, and back, while clients write to every store. */
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { kubectl } from "../kubernetes.ts";
 import { launch, tryLaunch } from "../launcher.ts";
 import { stores, type Writers } from "../nodes/writers.ts";

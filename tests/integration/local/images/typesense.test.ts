@@ -4,7 +4,7 @@ import path from "node:path";
 import { assemble, projectInputs } from "../../../../tools/local/artifacts/rootfs.ts";
 import { images } from "../../../../tools/local/images/list.ts";
 import { typesense } from "../../../../tools/local/images/typesense.ts";
-import { typesenseServer } from "../../scripts/store-programs.ts";
+import { typesenseServer } from "../../../support/servers/store-programs.ts";
 
 const log = { path: "/dev/null", note: () => undefined, progress: () => undefined };
 let folder: string;

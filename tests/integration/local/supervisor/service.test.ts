@@ -4,7 +4,7 @@ import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Service } from "../../../../tools/local/supervisor/service.ts";
 import type { ServiceDefinition } from "../../../../tools/local/supervisor/service.ts";
-import { eventually } from "../../../e2e/support/eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 
 const logs = mkdtempSync(path.join(tmpdir(), "service-test-"));
 afterAll(() => rmSync(logs, { recursive: true }));

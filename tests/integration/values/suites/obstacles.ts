@@ -2,7 +2,7 @@
 import { expect, test } from "@jest/globals";
 import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { eventually } from "../../../e2e/support/eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { statusOf } from "../../scripts/connect-worker.ts";
 import * as pod from "../../scripts/debezium-pod.ts";
 import type { Capture } from "../capture.ts";

@@ -3,9 +3,9 @@ import type { V1Service } from "@kubernetes/client-node";
 import { X509Certificate } from "node:crypto";
 import type { Connection } from "../../../../components/contract/connection.ts";
 import { someClients, someSearch } from "../../../../tools/pages/given-settings.ts";
-import { componentsOf, type Component, type Components } from "../documents.ts";
-import { comparedWithGolden } from "../files.ts";
-import { planOf, type Plan } from "../plan.ts";
+import { componentsOf, type Component, type Components } from "../../../support/golden/documents.ts";
+import { comparedWithGolden } from "../../../support/golden/files.ts";
+import { planOf, type Plan } from "../../../support/golden/plan.ts";
 
 type Stack = "staging" | "production";
 type Mode = "offered" | "required";

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from "@jest/globals";
 import { X509Certificate } from "node:crypto";
 import { occurrences, podsIn, shortcomings } from "../invariants.ts";
-import type { Plan } from "../plan.ts";
+import type { Plan } from "../../../support/golden/plan.ts";
 import { planAt, testGolden } from "./mode.ts";
 
 let plan: Plan;

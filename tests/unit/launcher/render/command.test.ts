@@ -1,14 +1,14 @@
 /** `npm run render` as a user types it, with no kubeconfig and no program on PATH. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { stringify } from "yaml";
-import { parseManifest } from "../../../../components/operators/manifest.ts";
-import { sha256 } from "../../../../components/passwords/digest.ts";
-import { programFile, workerProgram } from "../../../../components/search/program.ts";
+import { parseManifest } from "../../../../components/layer/operators/manifest.ts";
+import { sha256 } from "../../../../components/stores/common/passwords/digest.ts";
+import { programFile, workerProgram } from "../../../../components/stores/search/program.ts";
 import { applyMergePatch, type Mapping } from "../../../../components/settings/merge-patch.ts";
 import { objectsOf } from "../../../../tools/launcher/render/objects.ts";
 import { someClients, someSearch, stackSettings } from "../../../../tools/pages/given-settings.ts";
-import { configurationOf, planOf, withManifests } from "../../golden/plan.ts";
-import { ProjectCopy } from "../project-copy.ts";
+import { configurationOf, planOf, withManifests } from "../../../support/golden/plan.ts";
+import { ProjectCopy } from "../../../support/project-copy.ts";
 
 const copy = new ProjectCopy();
 afterAll(() => copy.remove());
@@ -48,7 +48,7 @@ describe("production with TLS, clients, search and the operators' manifests", ()
   let result: ReturnType<typeof render>;
   beforeAll(() => {
     // The workers' program names the paths of its libraries, which are other ones in the copy.
-    writeFileSync(copy.path("components/search", programFile), workerProgram().compressed);
+    writeFileSync(copy.path("components/stores/search", programFile), workerProgram().compressed);
     result = withKeys("hunter2");
   });
 
@@ -137,7 +137,7 @@ test("a stack is found by its qualified name, in the project's stackConfigDir", 
 
 test("violations of single objects and of the whole stack are named, and fail", () => {
   // The settings refuse what the pack would, so this changes the program and the pack's configuration.
-  const pod = copy.path("components/kubernetes/pod.ts");
+  const pod = copy.path("components/kubernetes/objects/pod.ts");
   writeFileSync(pod, readFileSync(pod, "utf8").replace(/(readOnlyRootFilesystem.*)true/, "$1false"));
   writeFileSync(copy.path("policies/mandatory.json"), JSON.stringify({ all: "mandatory" }));
   const { status, stderr } = render("staging");

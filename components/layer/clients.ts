@@ -1,0 +1,133 @@
+import * as k8s from "@pulumi/kubernetes";
+import * as pulumi from "@pulumi/pulumi";
+import { clientsOf, type ClientsSettings } from "../settings/clients.ts";
+import type { Settings } from "../settings/index.ts";
+import type { ByStore } from "../settings/store-names.ts";
+import type { Credential } from "../contract/credential.ts";
+import { commonLabels } from "../contract/names.ts";
+import { reconcilers, type ReconciledStore } from "../contract/reconcilers.ts";
+import type { KafkaStore, Store } from "../contract/stores.ts";
+import type { LiveLayer } from "../ownership/live-layer.ts";
+import { declaredTimeouts } from "../stores/postgresql/parameters.ts";
+import { PostgresqlReconcile, type PostgresqlReconcileArgs } from "../stores/postgresql/reconcile/reconcile.ts";
+import { redisVariables, type Redis } from "../stores/redis/redis.ts";
+import { caVariable, merged, type PublishedTls } from "./shared-config.ts";
+import { TypesenseKeys, type TypesenseKeysArgs } from "../stores/typesense/keys/keys.ts";
+
+const secretOf = (client: string) => `nx-client-${client}`;
+
+const reconciledStores = Object.keys(reconcilers) as ReconciledStore[];
+
+/** The stores whose reconciler runs already. */
+export async function findReconcilers(cluster: Pick<LiveLayer, "read">): Promise<ReconciledStore[]> {
+  const read = (store: ReconciledStore) =>
+    cluster.read({ apiVersion: "v1", kind: "ConfigMap", metadata: reconcilers[store] });
+  const found = await Promise.all(reconciledStores.map(read));
+  return reconciledStores.filter((_, index) => found[index] !== undefined);
+}
+
+/** The stores that need a reconciler: for what the settings declare, or once did. */
+export function storesToReconcile(settings: Settings, running: readonly ReconciledStore[] = []): ReconciledStore[] {
+  const { postgresql, clients } = settings;
+  const inDatabase = postgresql.extensions.length + Object.keys(declaredTimeouts(postgresql)).length > 0;
+  return reconciledStores.filter(
+    (store) =>
+      running.includes(store) || clientsOf(clients, store).length > 0 || (store === "postgresql" && inDatabase),
+  );
+}
+
+/** The clients whose Secret exists already. */
+export async function findPublished(cluster: Pick<LiveLayer, "read">, clients: ClientsSettings): Promise<string[]> {
+  const found = Object.entries(clients).map(async ([client, { namespace }]) => {
+    const metadata = { name: secretOf(client), namespace };
+    return (await cluster.read({ apiVersion: "v1", kind: "Secret", metadata })) ? [client] : [];
+  });
+  return (await Promise.all(found)).flat();
+}
+
+/** The clients' logins in the stores that do not make them themselves, and the clients' Secrets. */
+export function createClients(
+  layer: PostgresqlReconcileArgs &
+    PublishedTls &
+    TypesenseKeysArgs & { kafka: KafkaStore; redis: Redis; published: readonly string[] },
+  opts: pulumi.ComponentResourceOptions,
+): void {
+  const { reconciled, settings, published } = layer;
+  const logins = {
+    postgresql: reconciled.includes("postgresql") && new PostgresqlReconcile(layer, opts),
+    redis: layer.redis,
+    typesense: reconciled.includes("typesense") && new TypesenseKeys(layer, opts),
+  };
+  const { clients } = settings;
+  if (Object.keys(clients).length > 0) new ClientSecrets("clients", { clients, layer, logins, published }, opts);
+}
+
+interface Logins extends pulumi.Resource {
+  readonly logins: readonly Credential[];
+  /** Created when they work. @default the whole component */
+  readonly loginsReady?: readonly pulumi.Resource[];
+}
+
+interface ClientSecretsArgs {
+  readonly clients: ClientsSettings;
+  readonly layer: Readonly<Record<ReconciledStore, Store>> & PublishedTls & { readonly kafka: KafkaStore };
+  /** False for a store without clients. */
+  readonly logins: Readonly<Record<ReconciledStore, Logins | false>>;
+  /** The clients whose Secret exists already. */
+  readonly published: readonly string[];
+}
+
+type Variables = Readonly<Record<string, pulumi.Input<string>>>;
+
+/** The variables of a login in each store. They replace those of the shared login. */
+const loginVariables: ByStore<(login: Credential) => Variables> = {
+  postgresql: ({ username, password }) => ({
+    APP_ENV_POSTGRES_USERNAME: username,
+    APP_ENV_POSTGRES_PASSWORD: password,
+  }),
+  redis: ({ username, password }) => redisVariables<pulumi.Input<string>>({ USERNAME: username, PASSWORD: password }),
+  kafka: ({ username, password }) => ({ APP_ENV_KAFKA_SASL_USERNAME: username, APP_ENV_KAFKA_SASL_PASSWORD: password }),
+  typesense: ({ password }) => ({ APP_ENV_TYPESENSE_API_KEY: password }),
+};
+
+/**
+ * The Secret `nx-client-NAME` in each client's namespace, with all variables of its stores. A new one waits until its logins work. Later
+ * passwords go to it and to the stores at the same time: after a failure Pulumi starts no further step, so whichever waited would keep
+ * the old ones.
+ */
+class ClientSecrets extends pulumi.ComponentResource {
+  constructor(
+    name: string,
+    { clients, layer, logins, published }: ClientSecretsArgs,
+    opts?: pulumi.ComponentResourceOptions,
+  ) {
+    super("bana:data:ClientSecrets", name, {}, opts);
+    for (const [client, { namespace, kafka }] of Object.entries(clients)) {
+      const used = [
+        ...reconciledStores.flatMap((store) => {
+          const ready = logins[store];
+          const login = ready && ready.logins.find(({ username }) => username === client);
+          return login ? [{ store, login, ready: ready.loginsReady ?? ready }] : [];
+        }),
+        ...(kafka ? [{ store: "kafka" as const, login: layer.kafka.user(client), ready: layer.kafka.usersReady }] : []),
+      ];
+      const variables = used.map(({ store, login }) => ({
+        ...layer[store].sharedVariables.plain,
+        ...loginVariables[store](login),
+      }));
+      const metadata = { name: secretOf(client), namespace, labels: commonLabels };
+      new k8s.core.v1.Secret(
+        metadata.name,
+        { metadata, type: "Opaque", stringData: merged([caVariable(layer.tls), ...variables]) },
+        {
+          parent: this,
+          dependsOn: [
+            ...layer.serversAtMode,
+            ...(published.includes(client) ? [] : used.flatMap(({ ready }) => ready)),
+          ],
+        },
+      );
+    }
+    this.registerOutputs();
+  }
+}

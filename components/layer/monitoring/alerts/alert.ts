@@ -1,0 +1,17 @@
+import type { AlertName } from "../../../settings/index.ts";
+
+/** Something that somebody must act on now. */
+export interface Alert {
+  readonly name: AlertName;
+  /** What is wrong for those who use the data. May have Prometheus' `{{ $labels.NAME }}` and `{{ $value }}`. */
+  readonly summary: string;
+  readonly expr: string;
+  /** How long it must last: more than a rolling restart takes. */
+  readonly for: string;
+  /** `critical`: applications fail. `warning`: they soon will. */
+  readonly severity: "critical" | "warning";
+  /** What to run first. */
+  readonly command: string;
+  /** Heading of the section in docs/on-call.md. */
+  readonly section: string;
+}

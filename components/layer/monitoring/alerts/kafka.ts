@@ -1,0 +1,58 @@
+import type { Settings } from "../../../settings/index.ts";
+import { minInSyncReplicas } from "../../../settings/kafka.ts";
+import { usesStrimzi } from "../../operators/installed.ts";
+import { kafka as signals, layer } from "../signals.ts";
+import type { Alert } from "./alert.ts";
+
+const pods = "kubectl --namespace nx-broker get pods --output wide";
+const section = "Kafka without a majority";
+
+/** Topics with a `min.insync.replicas` of their own. */
+const ownMinimum = ({ kafka }: Settings): ReadonlyMap<string, number> =>
+  new Map(
+    Object.entries(kafka.topics).flatMap(([topic, { config }]) => {
+      const own = config["min.insync.replicas"];
+      return own === undefined ? [] : [[topic, Number(own)] as const];
+    }),
+  );
+
+export const kafkaAlerts = (settings: Settings): readonly Alert[] => [
+  {
+    name: "BanaKafkaPartitionsOffline",
+    summary: "Kafka partitions have no leader, or no broker is running: reads and writes fail",
+    expr: `${signals.offline} > 0 or ${signals.brokers} == 0`,
+    for: "2m",
+    severity: "critical",
+    command: pods,
+    section,
+  },
+  {
+    name: "BanaKafkaRefusesWrites",
+    summary: "Kafka refuses messages for {{ $value }} partitions, which have too few replicas in sync",
+    expr: `${signals.refusing(minInSyncReplicas, ownMinimum(settings))} > 0`,
+    for: "5m",
+    severity: "critical",
+    command: pods,
+    section,
+  },
+  {
+    name: "BanaKafkaWithoutMajority",
+    summary: "Kafka has no controller quorum: leader elections and topic changes fail",
+    expr: usesStrimzi(settings) ? `${signals.activeController} < 1` : `${signals.controllers} < 2`,
+    for: "5m",
+    severity: "critical",
+    command: pods,
+    section,
+  },
+  {
+    name: "BanaKafkaConsumerLag",
+    summary: "Consumer group {{ $labels.consumergroup }} is {{ $value }} messages behind in topic {{ $labels.topic }}",
+    expr:
+      `${signals.lag} > ${settings.monitoring.alerts.consumerLag} ` +
+      `unless on (${layer}, consumergroup) ${signals.abandoned}`,
+    for: "15m",
+    severity: "warning",
+    command: "kubectl --namespace nx-backend get pods",
+    section: "Consumer lag",
+  },
+];

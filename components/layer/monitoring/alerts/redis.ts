@@ -1,0 +1,51 @@
+import type { Settings } from "../../../settings/index.ts";
+import { redis as signals } from "../signals.ts";
+import type { Alert } from "./alert.ts";
+
+const check = "kubectl --namespace nx-broker exec service/nx-redis -- sh /scripts/check.sh";
+const section = "Redis refuses writes";
+
+export const redisAlerts = ({ redis, monitoring }: Settings): readonly Alert[] => [
+  {
+    name: "BanaRedisSlotsUnserved",
+    summary: "Redis serves only {{ $value }} of 16384 slots: requests for the other keys fail",
+    expr: `${signals.slots} < 16384`,
+    for: "2m",
+    severity: "critical",
+    command: check,
+    section,
+  },
+  {
+    name: "BanaRedisRefusesWrites",
+    summary: "Redis answers applications with {{ $labels.err }}",
+    expr: `${signals.refused} > 0`,
+    for: "3m",
+    severity: "critical",
+    command: check,
+    section,
+  },
+  {
+    name: "BanaRedisMemoryUsed",
+    summary: "A Redis node uses {{ $value | humanizePercentage }} of its memory: when it is full, it refuses writes",
+    expr: `${signals.memory} > ${monitoring.alerts.redisMemory / 100}`,
+    for: "10m",
+    severity: "warning",
+    command:
+      "kubectl --namespace nx-broker exec service/nx-redis -- " +
+      "sh -c 'REDISCLI_AUTH=$(cat /credentials/REDIS_PASSWORD) redis-cli -p $PORT ${TLS_CA:+--tls --cacert $TLS_CA} info memory'",
+    section,
+  },
+  ...(redis.replicasPerMaster > 0
+    ? ([
+        {
+          name: "BanaRedisReplicaMissing",
+          summary: "A Redis master has no replica: if it is lost, so are its keys",
+          expr: `(${signals.replicasOfMasters}) == 0`,
+          for: "10m",
+          severity: "warning",
+          command: check,
+          section,
+        },
+      ] as const)
+    : []),
+];

@@ -1,0 +1,19 @@
+import type * as pulumi from "@pulumi/pulumi";
+import type { Namespace } from "../../../contract/names.ts";
+import { CredentialSecret } from "./credential-secret.ts";
+
+/** A client's password for one store. Its Secret is beside the store, where a takeover finds it; the client gets a copy. */
+export class ClientLogin extends CredentialSecret {
+  constructor(
+    { store, namespace }: { readonly store: string; readonly namespace: Namespace },
+    { name, passwordVersion }: { readonly name: string; readonly passwordVersion: number },
+    opts: pulumi.ComponentResourceOptions,
+  ) {
+    const secret = { username: name, namespace, passwordVersion, keys: () => ({}) };
+    super("bana:data:ClientLogin", `nx-${store}-client-${name}`, secret, opts);
+  }
+}
+
+/** The checksums of a pod that must run again when one of these passwords changes. */
+export const checksumsOf = (logins: readonly ClientLogin[]): Record<string, pulumi.Output<string>> =>
+  Object.fromEntries(logins.map(({ username, checksum }) => [`client-${username}`, checksum]));

@@ -1,0 +1,66 @@
+import * as pulumi from "@pulumi/pulumi";
+import { readdirSync } from "node:fs";
+import type { PostgresqlStore } from "../../../contract/stores.ts";
+import { readFiles } from "../../../kubernetes/objects/config-files.ts";
+import { RoleSecret } from "../../common/passwords/role-secret.ts";
+import { capturedSchemas } from "../../../settings/debezium.ts";
+import { reservedTableNames } from "../../../settings/table-topics.ts";
+import type { StoreContext } from "../../common/context.ts";
+import { sqlJob } from "../../common/sql-job.ts";
+import { captureInit } from "./endpoint.ts";
+import { capture, debeziumVersion, job } from "./pods.ts";
+
+export interface ChangeDataCaptureArgs extends StoreContext {
+  readonly postgresql: PostgresqlStore;
+}
+
+/** The role, publication and replication slot for change data capture from the application's database. */
+export class ChangeDataCapture extends pulumi.ComponentResource {
+  readonly role: RoleSecret;
+  /** Created when the role can log in with its current password and the slot retains WAL. */
+  readonly prepared: pulumi.Resource;
+
+  constructor(name: string, args: ChangeDataCaptureArgs, opts?: pulumi.ComponentResourceOptions) {
+    super("bana:data:ChangeDataCapture", name, {}, opts);
+    const { postgresql } = args;
+    const settings = args.settings.debezium;
+    const own = { parent: this };
+    const { namespace } = captureInit;
+    this.role = new RoleSecret(
+      "nx-postgresql-cdc-secret",
+      {
+        namespace,
+        role: capture.role,
+        ...postgresql.primary,
+        database: postgresql.database,
+        passwordVersion: settings.passwordVersion.cdc_user,
+      },
+      own,
+    );
+    const reserved = reservedTableNames(args.settings);
+    const included = readdirSync(import.meta.dirname).filter((file) => file.endsWith(".sql"));
+    const files = readFiles(import.meta.dirname, ["cdc.sql", ...included.sort()]);
+    this.prepared = sqlJob(
+      job,
+      args,
+      {
+        endpoint: captureInit,
+        container: "cdc-init",
+        files,
+        secrets: { cdc: this.role.secretName },
+        env: {
+          CAPTURED_SCHEMAS: capturedSchemas(settings).join(" "),
+          CAPTURED: settings.capture.join(" "),
+          ...(reserved.length > 0 && { RESERVED_NAMES: reserved.join(" ") }),
+          DEBEZIUM_VERSION: debeziumVersion(args.settings.images.debezium),
+          PUBLICATION: capture.publication,
+          SLOT: capture.slot,
+          APP_USER: postgresql.app.username,
+        },
+        checksums: { "cdc-user": this.role.checksum },
+      },
+      { ...own, dependsOn: [postgresql.primaryReady, this.role] },
+    );
+    this.registerOutputs();
+  }
+}

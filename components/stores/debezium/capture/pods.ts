@@ -1,0 +1,49 @@
+import { noticePrefix } from "../../../contract/connection.ts";
+import { captureNames, readerRoles } from "../../../contract/names.ts";
+import { psql } from "../../../contract/psql.ts";
+import type { DebeziumSettings } from "../../../settings/index.ts";
+import { captureInit } from "./endpoint.ts";
+
+export const job = "nx-postgresql-cdc-init";
+
+/** Names in the database that Debezium is configured with. */
+export const capture = {
+  role: readerRoles.capture,
+  ...captureNames,
+  connected: "select debezium.free_slot()",
+  signals: "debezium.signal",
+  /** Empty tables that each snapshot reads first and last: see gaps.sql and follow.sql. */
+  firstTable: "debezium.snapshot_start",
+  lastTable: "debezium.snapshot_end",
+  firstQuery: "select * from debezium.snapshot_start where (select debezium.note_start())",
+} as const;
+
+/** The minor version in an image's tag, such as "3.0", or "". The tag of an image with another name may be its builder's own version. */
+export const debeziumVersion = (image: string): string =>
+  /debezium[/-]connect:([3-9]\.\d{1,3})(?:[.@-][^/]*)?$/.exec(image)?.[1] ?? "";
+
+/** The worker that runs the connector fills in its image's version. An image without that variable counts as version 3.0. */
+export const heartbeat = ({ topicPrefix, badEvents }: DebeziumSettings): string =>
+  `select debezium.beat(), debezium.follow('\${env:DEBEZIUM_VERSION}', '${topicPrefix}', ${String(badEvents === "skip")})`;
+
+/** Reports a database that the init Job has not prepared, for example after all servers have lost their volumes. */
+const unprepared = `select 'the database is not prepared for change data capture: it is new, or its volumes were lost. Prepare it: '
+  'kubectl delete job --namespace ${captureInit.namespace} ${job} && pulumi up --refresh --run-program'
+  where to_regnamespace('debezium') is null`;
+
+/** A table's name can contain a line break, which must not begin another message. */
+const oneLine = "replace(message, chr(10), chr(92) || 'n')";
+
+/** Prints the notices and problems on the database's side, in a pod with a superuser's psql. */
+export const databaseCheck = (database: string): string[] => [
+  ...psql,
+  `--dbname=${database}`,
+  ...["--set=VERBOSITY=terse", "--set=ON_ERROR_STOP=1", `--command=${unprepared}`],
+  "--command=set default_transaction_isolation = 'read committed'",
+  "--command=call debezium.await_new_reader()",
+  `--command=select '${noticePrefix}' || ${oneLine} from debezium.notices() message`,
+  // The session remembers whether a problem was printed, because a second search would take seconds with thousands of tables.
+  "--command=set debezium.has_problems = off",
+  `--command=select ${oneLine} from debezium.problems() message where set_config('debezium.has_problems', 'on', false) = 'on'`,
+  "--command=do $$ begin if current_setting('debezium.has_problems')::boolean then raise 'change data capture has problems'; end if; end $$",
+];

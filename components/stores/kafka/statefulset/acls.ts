@@ -1,0 +1,36 @@
+import type { ClientOf } from "../../../settings/clients.ts";
+import { clientAcls } from "../strimzi/users.ts";
+
+/**
+ * Peers, probes and Jobs use the listeners without a login. ACLs can be made only once the authorizer runs, so everything is allowed until
+ * then. Afterwards every resource has an ACL, because one on `*` counts for all.
+ */
+export const authorizer = {
+  "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+  "super.users": "User:ANONYMOUS",
+  "allow.everyone.if.no.acl.found": "true",
+};
+
+const inKafkasWords = (name: string) => name.replace(/(?<=.)[A-Z]/g, "_$&").toUpperCase();
+
+/** The files that acls.sh reads. */
+export const aclFiles = (
+  logins: readonly string[],
+  clients: readonly ClientOf<"kafka">[],
+  tables: readonly string[],
+) => ({
+  "unrestricted-users": logins
+    .filter((login) => !clients.some(({ name }) => name === login))
+    .map((login) => `${login}\n`)
+    .join(""),
+  "client-acls": clients
+    .flatMap((client) =>
+      clientAcls(client, tables).flatMap(({ resource: { type, name, patternType }, operations }) =>
+        operations.map(
+          (operation) =>
+            `${client.name}\t${patternType === "literal" ? "LITERAL" : "PREFIXED"}\t${inKafkasWords(type)}\t${name}\t${inKafkasWords(operation)}\n`,
+        ),
+      ),
+    )
+    .join(""),
+});

@@ -1,0 +1,147 @@
+import * as k8s from "@pulumi/kubernetes";
+import * as pulumi from "@pulumi/pulumi";
+import type { NodePool } from "../../../../settings/index.ts";
+import { portName } from "../../../../contract/endpoint.ts";
+import { commonLabels } from "../../../../contract/names.ts";
+import { checksum, readFiles } from "../../../../kubernetes/objects/config-files.ts";
+import { disruptionBudget } from "../../../../kubernetes/objects/objects.ts";
+import { configFiles, restrictedPod, withFastEviction, type PodArgs } from "../../../../kubernetes/objects/pod.ts";
+import { database, watchdog } from "../endpoints.ts";
+import { primaryHostOf } from "../names.ts";
+import { trustedCa } from "../../../../contract/tls.ts";
+
+const name = watchdog.pods["app.kubernetes.io/name"];
+const { namespace } = watchdog;
+const scripts = [
+  "main.py",
+  "api.py",
+  "postgres.py",
+  "hung_primary.py",
+  "lost_primary.py",
+  "absent_replicas.py",
+  "absent-replicas.sql",
+];
+
+/**
+ * Seconds after the operator's decision in which a failed primary may stop by itself; without synchronous replicas, after the
+ * operator's own `switchoverDelay`. With the 20 seconds that the operator needs to notice the failure and the 20 of a promotion,
+ * writes pause for about a minute.
+ */
+const patience = 20;
+
+/** Seconds without a renewal of its lease after which a primary counts as lost, if the replicas have lost it too. */
+const silence = 10;
+
+export interface WatchdogArgs {
+  /** Name of the `Cluster` that applications use. */
+  readonly cluster: string;
+  /** Image with Python 3 and psycopg2. */
+  readonly image: string;
+  readonly pool: NodePool;
+  /** Whether the layer's CA has signed the servers' certificate, and not the operator's. */
+  readonly hasLayerCa: boolean;
+}
+
+/** Only what the scripts do: they find a failed primary, and delete its pod. */
+const rules = [
+  { apiGroups: ["postgresql.cnpg.io"], resources: ["clusters"], verbs: ["list"] },
+  { apiGroups: ["coordination.k8s.io"], resources: ["leases"], verbs: ["get"] },
+  { apiGroups: [""], resources: ["pods"], verbs: ["get", "delete"] },
+];
+
+/** Keys of one of the operator's Secrets. Optional, because the watchdog may start before the operator has made it. */
+const certificates = (secretName: string, keys: readonly string[]) => ({
+  secret: { secretName, defaultMode: 0o440, optional: true, items: keys.map((key) => ({ key, path: key })) },
+});
+
+const pod = ({ cluster, image, pool, hasLayerCa }: WatchdogArgs, files: Readonly<Record<string, string>>): PodArgs => {
+  const port = portName(watchdog, "probes");
+  return {
+    labels: watchdog.pods,
+    checksums: { files: checksum(files) },
+    // The lost machine may be that of the primary too.
+    pool: withFastEviction(pool),
+    serviceAccount: name,
+    uid: 26,
+    gracePeriod: 5,
+    spread: watchdog.pods,
+    volumes: {
+      scripts: configFiles(name),
+      authority: hasLayerCa ? configFiles(trustedCa.configMap) : certificates(`${cluster}-ca`, ["ca.crt"]),
+      certificate: certificates(`${cluster}-replication`, ["tls.crt", "tls.key"]),
+    },
+    tls: undefined,
+    initContainers: [],
+    container: {
+      name: "watchdog",
+      image,
+      command: ["python3", "/scripts/main.py"],
+      env: {
+        ACCOUNT: "/var/run/secrets/kubernetes.io/serviceaccount",
+        NAMESPACE: namespace,
+        PATIENCE: String(patience),
+        SILENCE: String(silence),
+        INTERVAL: "1",
+        CLUSTER: cluster,
+        PRIMARY: primaryHostOf(cluster),
+        // The replicas' role may manage slots, and is no superuser.
+        PGUSER: "streaming_replica",
+        PGDATABASE: "postgres",
+        PGPORT: String(database.ports.postgresql),
+        PGSSLMODE: "verify-ca",
+        PGSSLROOTCERT: "/authority/ca.crt",
+        PGSSLCERT: "/certificate/tls.crt",
+        PGSSLKEY: "/certificate/tls.key",
+        PORT: String(watchdog.ports.probes),
+      },
+      mounts: { scripts: "/scripts", authority: "/authority", certificate: "/certificate" },
+      ports: watchdog.ports,
+      startupProbe: { tcpSocket: { port }, periodSeconds: 2, failureThreshold: 60 },
+      readinessProbe: { httpGet: { path: "/", port }, periodSeconds: 10 },
+      // Without the API server, a restart would not help.
+      livenessProbe: { tcpSocket: { port }, periodSeconds: 30 },
+      resources: { requests: { cpu: "10m", memory: "32Mi" }, limits: { cpu: "500m", memory: "64Mi" } },
+    },
+  };
+};
+
+/** Deletes the pod of a primary that hangs or whose node is lost, and keeps change events flowing while a replica is away. */
+export class Watchdog extends pulumi.ComponentResource {
+  constructor(args: WatchdogArgs, opts?: pulumi.ComponentResourceOptions) {
+    super("bana:data:PostgresqlWatchdog", name, {}, opts);
+    const own = { parent: this };
+    const metadata = { name, namespace, labels: { ...commonLabels, ...watchdog.pods } };
+    const files = readFiles(import.meta.dirname, scripts);
+    const needed = [
+      new k8s.core.v1.ConfigMap(name, { metadata, data: files }, own),
+      new k8s.core.v1.ServiceAccount(name, { metadata, automountServiceAccountToken: false }, own),
+      new k8s.rbac.v1.Role(name, { metadata, rules }, own),
+      new k8s.rbac.v1.RoleBinding(
+        name,
+        {
+          metadata,
+          roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name },
+          subjects: [{ kind: "ServiceAccount", name, namespace }],
+        },
+        own,
+      ),
+    ];
+    new k8s.apps.v1.Deployment(
+      name,
+      {
+        // Without backups a mirror may lack the image, and then all the rest must still be updated.
+        metadata: { ...metadata, annotations: { "pulumi.com/skipAwait": "true" } },
+        spec: {
+          // One of them may be lost with the primary.
+          replicas: 2,
+          strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } },
+          selector: { matchLabels: watchdog.pods },
+          template: restrictedPod(pod(args, files)),
+        },
+      },
+      { ...own, dependsOn: needed },
+    );
+    disruptionBudget(metadata, watchdog, own);
+    this.registerOutputs();
+  }
+}

@@ -1,0 +1,70 @@
+import path from "node:path";
+import * as pulumi from "@pulumi/pulumi";
+import type { Credential } from "../../../contract/credential.ts";
+import { reconcilers } from "../../../contract/reconcilers.ts";
+import { checksum, readFiles } from "../../../kubernetes/objects/config-files.ts";
+import { initJob } from "../../../kubernetes/objects/init-job.ts";
+import { configMap } from "../../../kubernetes/objects/objects.ts";
+import { sha256 } from "../../common/passwords/digest.ts";
+import { redis } from "../endpoint.ts";
+import { jobPod, nodeHosts, type NodePodArgs } from "../pods.ts";
+
+/** A user beside `default`, and what it may do, in the words of `ACL SETUSER`. */
+export interface Login {
+  readonly credential: Credential;
+  readonly permissions: string;
+}
+
+const clientCommands = [
+  "+@all -@dangerous",
+  // ioredis asks INFO whether a node is ready, and BullMQ finds its workers with CLIENT LIST.
+  "+info +client|list",
+  // These show the names of others' keys and channels.
+  "-scan -randomkey -cluster|getkeysinslot -client|tracking -pubsub|channels -pubsub|shardchannels",
+  // These change or stop others' scripts.
+  "-script|flush -script|kill -script|debug -function",
+];
+
+/**
+ * A client's: the keys and channels with its prefixes, and nothing that affects the whole server. Redis allows PSUBSCRIBE only with the
+ * very pattern of a rule, so that of socket.io's adapter has its own.
+ */
+export const clientPermissions = (prefixes: readonly string[] = []): string =>
+  [...prefixes.map((prefix) => `~${prefix}* &${prefix}* &${prefix}#/#*`), ...clientCommands].join(" ");
+
+/** The file that logins.sh reads, with digests in place of the passwords. */
+export const loginsFile = (logins: readonly Login[]): pulumi.Output<string> =>
+  pulumi.concat(
+    ...logins.map(
+      ({ credential: { username, password }, permissions }) =>
+        pulumi.interpolate`${username} reset on #${password.apply(sha256)} ${permissions}\n`,
+    ),
+  );
+
+export type LoginsJobArgs = Omit<NodePodArgs, "checksums"> & { readonly logins: readonly Login[] };
+
+/** The Job that ends when the nodes have these logins, and no former ones. */
+export function loginsJob(
+  { settings, image, pool, logins, transport }: LoginsJobArgs,
+  opts: pulumi.CustomResourceOptions,
+): void {
+  const { name, namespace } = reconcilers.redis;
+  const files = {
+    ...readFiles(path.dirname(import.meta.dirname), ["common.sh"]),
+    ...readFiles(import.meta.dirname, ["logins.sh", "apply-logins.sh"]),
+  };
+  const scripts = configMap(name, { namespace }, files, opts);
+  const declared = pulumi
+    .all(logins.map(({ credential, permissions }) => pulumi.concat(credential.checksum, permissions)))
+    .apply((each) => sha256(each.join()));
+  const pod = jobPod({
+    image,
+    pool,
+    transport,
+    checksums: { files: checksum(files), logins: declared },
+    name: "apply-logins",
+    scriptsName: name,
+    env: { HOST: redis.host, HOSTS: nodeHosts(settings).join(" ") },
+  });
+  initJob(name, { namespace, pod }, pulumi.mergeOptions(opts, { dependsOn: [scripts] }));
+}

@@ -1,0 +1,82 @@
+import { describe, expect, test } from "@jest/globals";
+import { commonLabels } from "../../../../components/contract/names.ts";
+import { connectorConfig } from "../../../../components/stores/debezium/pods.ts";
+import { debezium as schema } from "../../../../components/settings/debezium.ts";
+import { findings, matching, named } from "../../../support/preflight.ts";
+
+describe("debezium.capture", () => {
+  const files = (capture: readonly string[], others: object = {}) => {
+    const postgresql = { primary: { host: "any", port: 1 }, database: "any", logName: "any" };
+    const data = {
+      "connector.json": JSON.stringify(connectorConfig(schema.parse({ ...others, capture }), postgresql)),
+    };
+    const object = named("v1", "ConfigMap", "nx-search/nx-debezium", { data });
+    return { ...object, data, metadata: { ...object.metadata, labels: commonLabels } };
+  };
+  const changed = (before: string, debezium: object) =>
+    findings({ has: [files(before.split(" "))], plans: [files(["any"], debezium)], settings: { debezium } });
+
+  test("may not lose a schema or a table by the way", async () => {
+    expect(await changed("sale public.users", { capture: ["crm", "sale.orders", "public"] })).toEqual(
+      matching(/^refused: debezium.capture: it no longer has sale,.*capture\[3\]=sale'`.*stopCapturing\[0\]=sale'`$/),
+    );
+  });
+
+  test.each([
+    [
+      { topicPrefix: "nx.seller" },
+      /topicPrefix: the topics nx_seller_core.sale.\*, nx_seller_core.crm.notes will stop/,
+    ],
+    [{ jsonSchemas: "key-and-value" }, /jsonSchemas: .* change their form .* Keys move/],
+    [{ jsonSchemas: "value" }, /jsonSchemas: .* must accept both$/],
+    [{ numericFormat: "double" }, /numericFormat: .* change their form/],
+  ])("warns consumers of %j", async (change, text) => {
+    expect(await changed("sale crm.notes", { capture: ["sale", "crm.notes"], ...change })).toEqual(matching(text));
+  });
+
+  /** The preview of an upgrade from 0.6.0, whose connector named the value's converter only to turn schemas on. */
+  const upgraded = (debezium: object) => {
+    const planned = files(["sale"], debezium);
+    const added = "jsonSchemas" in debezium ? /^value\.converter\.replace/ : /^value\.converter/;
+    const former: unknown = JSON.parse(planned.data["connector.json"], (key, value: unknown) =>
+      added.test(key) ? undefined : value,
+    );
+    const live = { ...planned, data: { "connector.json": JSON.stringify(former) } };
+    return findings({ has: [live], plans: [planned], settings: { debezium: { ...debezium, capture: ["sale"] } } });
+  };
+
+  test.each([{}, { jsonSchemas: "value" }])(
+    "an upgrade with %j warns of nulls, and of no other change",
+    async (debezium) => {
+      expect(await upgraded(debezium)).toEqual(matching(/^warning: .* must expect null/));
+    },
+  );
+
+  test("the update that makes NaN stop capture warns of it, and later ones do not", async () => {
+    const debezium = { capture: ["sale"], numericFormat: "precise" };
+    const plans = [files(["sale"], debezium)];
+    const ofNaN = expect.stringMatching(/^warning: debezium.numericFormat: precise cannot encode NaN/);
+    expect(await upgraded(debezium)).toContainEqual(ofNaN);
+    expect(await changed("sale", debezium)).toContainEqual(ofNaN);
+    expect(await findings({ plans, settings: { debezium } })).toEqual([ofNaN]);
+    expect(await findings({ has: plans, plans, settings: { debezium } })).toEqual([]);
+  });
+
+  test("loses what stopCapturing names", async () => {
+    expect(await changed("sale crm.notes", { capture: ["sale"], stopCapturing: ["crm"] })).toEqual([]);
+  });
+
+  test("tells that the rows of an added schema get no events", async () => {
+    expect(await changed("sale", { capture: ["sale", "sale.orders", "sales"] })).toEqual(
+      matching(/^warning: .*rows that sales has/),
+    );
+  });
+});
+
+test("topics whose partitions may keep more than a broker's volume has get a warning", async () => {
+  const topic = (config: object) => findings({ settings: { kafka: { topics: { raw: { partitions: 40, config } } } } });
+  expect(await topic({})).toEqual(matching(/^warning: kafka.topics: .* 80Gi on each broker, whose volume has 10Gi/));
+  expect(await topic({ "retention.bytes": 2 ** 27 })).toEqual(matching(/open segment.* 45Gi on each broker/));
+  expect(await topic({ "retention.bytes": 2 ** 27, "segment.bytes": 2 ** 27 })).toEqual([]);
+  expect(await topic({ "cleanup.policy": "compact" })).toEqual([]);
+});

@@ -1,4 +1,7 @@
-import { alertsOf, anchor } from "../../components/layer/monitoring/alerts/rules.ts";
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { sectionOfAlert } from "../../components/contract/problems/index.ts";
+import { alertsOf } from "../../components/layer/monitoring/alerts/rules.ts";
 import type { Alert } from "../../components/layer/monitoring/alerts/alert.ts";
 import { alertNames } from "../../components/settings/alert-names.ts";
 import { settingsSchema } from "../../components/settings/schema.ts";
@@ -40,14 +43,23 @@ const plain = (summary: string) =>
     // The number differs between stacks.
     .replace(/(?<=expected )\d+/, code("<count>"));
 
+/** A link to a section of the runbook, with the section's heading as its text. */
+function linkTo(anchor: string): string {
+  const runbook = readFileSync(path.join(import.meta.dirname, "../../docs/on-call.md"), "utf8");
+  const headings = runbook.match(/(?<=^###? ).+/gm);
+  const heading = headings?.find((text) => text.toLowerCase().replaceAll(" ", "-") === anchor);
+  if (heading === undefined) throw new Error(`docs/on-call.md has no section #${anchor}`);
+  return `[${heading}](on-call.md#${anchor})`;
+}
+
 /** The page with its table of alerts: the section `## Alerts` ends with it. */
 export function monitoringPage(now: string): string {
-  const rows = alerts().map(({ name, severity, for: lasts, summary, section }) => [
+  const rows = alerts().map(({ name, severity, for: lasts, summary }) => [
     code(name),
     severity,
     lasts,
     plain(summary),
-    `[${section}](on-call.md#${anchor(section)})`,
+    linkTo(sectionOfAlert(name)),
   ]);
   const current = table([["Alert", "Severity", "After", "Summary", "Runbook"], ...rows]);
   return now.replace(/\| Alert [^]*?\n(?!\|)/, () => `${current}\n`);

@@ -1,6 +1,6 @@
 import type { AlertName } from "../../../settings/index.ts";
 
-/** Something that somebody must act on now. */
+/** Something that somebody must act on now. Its kind of problem, in contract/problems/, names its section of the runbook. */
 export interface Alert {
   readonly name: AlertName;
   /** What is wrong for those who use the data. May have Prometheus' `{{ $labels.NAME }}` and `{{ $value }}`. */
@@ -12,6 +12,4 @@ export interface Alert {
   readonly severity: "critical" | "warning";
   /** What to run first. */
   readonly command: string;
-  /** Heading of the section in docs/on-call.md. */
-  readonly section: string;
 }

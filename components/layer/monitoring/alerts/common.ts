@@ -14,7 +14,6 @@ const typesenseAlert: Alert = {
   for: "2m",
   severity: "critical",
   command: "kubectl --namespace nx-search get pods --output wide",
-  section: "Typesense without a leader",
 };
 
 /** The age of each store's last backup, and the hours that it may have. */
@@ -38,7 +37,6 @@ const backupAlert = (ages: ReturnType<typeof backupAges>): Alert => ({
   for: "1h",
   severity: "warning",
   command: "kubectl get backups,jobs --all-namespaces",
-  section: "Backups are too old",
 });
 
 /**
@@ -76,7 +74,6 @@ const certificateAlert = (ends: ReturnType<typeof certificates>, { tls }: Settin
     tls.mode === "off"
       ? "kubectl get certificates.cert-manager.io --all-namespaces"
       : "kubectl --namespace nx-persistent get configmap nx-tls --output yaml",
-  section: "An expired certificate",
 });
 
 /** What each source of metrics always has, so that its absence tells. */
@@ -109,7 +106,6 @@ export function commonAlerts(settings: Settings, tlsExpires?: string): readonly 
       for: "15m",
       severity: "warning",
       command: "kubectl --namespace {{ $labels.namespace }} get persistentvolumeclaims",
-      section: "A full volume",
     },
     {
       name: "BanaServerNotReady",
@@ -120,7 +116,6 @@ export function commonAlerts(settings: Settings, tlsExpires?: string): readonly 
       for: "15m",
       severity: "warning",
       command: "kubectl --namespace {{ $labels.namespace }} get pods --output wide",
-      section: "First look",
     },
     {
       name: "BanaJobFailed",
@@ -131,7 +126,6 @@ export function commonAlerts(settings: Settings, tlsExpires?: string): readonly 
       for: "5m",
       severity: "warning",
       command: "kubectl --namespace {{ $labels.namespace }} logs job/{{ $labels.job_name }} --all-containers --tail 20",
-      section: "A failed Job",
     },
     ...(ends.length > 0 ? [certificateAlert(ends, settings)] : []),
     {
@@ -141,7 +135,6 @@ export function commonAlerts(settings: Settings, tlsExpires?: string): readonly 
       for: "10m",
       severity: "warning",
       command: "kubectl get pods --all-namespaces --selector app.kubernetes.io/part-of=bana-data-layer",
-      section: "Metrics are missing",
     },
   ];
 }

@@ -5,7 +5,6 @@ import { kafka as signals, layer } from "../signals.ts";
 import type { Alert } from "./alert.ts";
 
 const pods = "kubectl --namespace nx-broker get pods --output wide";
-const section = "Kafka without a majority";
 
 /** Topics with a `min.insync.replicas` of their own. */
 const ownMinimum = ({ kafka }: Settings): ReadonlyMap<string, number> =>
@@ -24,7 +23,6 @@ export const kafkaAlerts = (settings: Settings): readonly Alert[] => [
     for: "2m",
     severity: "critical",
     command: pods,
-    section,
   },
   {
     name: "BanaKafkaRefusesWrites",
@@ -33,7 +31,6 @@ export const kafkaAlerts = (settings: Settings): readonly Alert[] => [
     for: "5m",
     severity: "critical",
     command: pods,
-    section,
   },
   {
     name: "BanaKafkaWithoutMajority",
@@ -42,7 +39,6 @@ export const kafkaAlerts = (settings: Settings): readonly Alert[] => [
     for: "5m",
     severity: "critical",
     command: pods,
-    section,
   },
   {
     name: "BanaKafkaConsumerLag",
@@ -53,6 +49,5 @@ export const kafkaAlerts = (settings: Settings): readonly Alert[] => [
     for: "15m",
     severity: "warning",
     command: "kubectl --namespace nx-backend get pods",
-    section: "Consumer lag",
   },
 ];

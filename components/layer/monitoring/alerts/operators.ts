@@ -35,7 +35,6 @@ export function operatorAlerts(settings: Settings): readonly Alert[] {
       for: "5m",
       severity: "warning",
       command: "kubectl --namespace {{ $labels.namespace }} logs deployment/{{ $labels.deployment }} --tail 20",
-      section: "An operator or the watchdog is down",
     },
   ];
 }

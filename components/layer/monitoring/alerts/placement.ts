@@ -40,7 +40,6 @@ export const placementAlerts = (settings: Settings): readonly Alert[] =>
           for: "30m",
           severity: "warning",
           command: "kubectl get pods --all-namespaces --output wide",
-          section: "Pods share a node",
         },
       ]
     : [];

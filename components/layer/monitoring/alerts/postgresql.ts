@@ -31,7 +31,6 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
       for: "2m",
       severity: "critical",
       command: pods,
-      section: "PostgreSQL is down",
     },
     ...(expected > 0
       ? ([
@@ -42,7 +41,6 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
             for: "10m",
             severity: "warning",
             command: pods,
-            section: "PostgreSQL keeps WAL",
           },
         ] as const)
       : []),
@@ -54,7 +52,6 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
       for: "5m",
       severity: "warning",
       command: query("select slot_name, active, safe_wal_size from pg_replication_slots"),
-      section: "PostgreSQL keeps WAL",
     },
     {
       name: "BanaPostgresqlConnectionsUsed",
@@ -65,7 +62,6 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
       command: query(
         "select usename, client_addr, state, count(*) from pg_stat_activity group by 1, 2, 3 order by 4 desc",
       ),
-      section: "Too many connections",
     },
     {
       name: "BanaPostgresqlClientsWait",
@@ -76,7 +72,6 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
       command: query(
         "select pid, state, now() - xact_start, left(query, 50) from pg_stat_activity order by xact_start",
       ),
-      section: "Too many connections",
     },
     {
       name: "BanaCaptureStopped",
@@ -85,7 +80,6 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
       for: "3m",
       severity: "critical",
       command: captureProblems,
-      section: "Change data capture is silent",
     },
     {
       name: "BanaCaptureIncomplete",
@@ -94,7 +88,6 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
       for: "5m",
       severity: "warning",
       command: captureProblems,
-      section: "Change events are incomplete",
     },
     ...(usesCloudNativePg(settings) && usesBarmanCloud(settings) ? archiveAlerts(settings) : []),
   ];
@@ -108,7 +101,6 @@ const archiveAlerts = ({ postgresql }: Settings): readonly Alert[] => [
     for: `${postgresql.backup.maxWalAge}m`,
     severity: "warning",
     command: `${kubectl} logs --selector cnpg.io/instanceRole=primary --container plugin-barman-cloud --tail 20`,
-    section: "Backups are too old",
   },
   ...(postgresql.backup.enabled && postgresql.backup.drill !== undefined ? [drillAlert()] : []),
 ];
@@ -134,6 +126,5 @@ function drillAlert(): Alert {
     for: "2m",
     severity: "warning",
     command: `${kubectl} logs --selector app.kubernetes.io/name=${drillName} --all-containers --ignore-errors --tail 5`,
-    section: "A failed drill",
   };
 }

@@ -3,7 +3,6 @@ import { redis as signals } from "../signals.ts";
 import type { Alert } from "./alert.ts";
 
 const check = "kubectl --namespace nx-broker exec service/nx-redis -- sh /scripts/check.sh";
-const section = "Redis refuses writes";
 
 export const redisAlerts = ({ redis, monitoring }: Settings): readonly Alert[] => [
   {
@@ -13,7 +12,6 @@ export const redisAlerts = ({ redis, monitoring }: Settings): readonly Alert[] =
     for: "2m",
     severity: "critical",
     command: check,
-    section,
   },
   {
     name: "BanaRedisRefusesWrites",
@@ -22,7 +20,6 @@ export const redisAlerts = ({ redis, monitoring }: Settings): readonly Alert[] =
     for: "3m",
     severity: "critical",
     command: check,
-    section,
   },
   {
     name: "BanaRedisMemoryUsed",
@@ -33,7 +30,6 @@ export const redisAlerts = ({ redis, monitoring }: Settings): readonly Alert[] =
     command:
       "kubectl --namespace nx-broker exec service/nx-redis -- " +
       "sh -c 'REDISCLI_AUTH=$(cat /credentials/REDIS_PASSWORD) redis-cli -p $PORT ${TLS_CA:+--tls --cacert $TLS_CA} info memory'",
-    section,
   },
   ...(redis.replicasPerMaster > 0
     ? ([
@@ -44,7 +40,6 @@ export const redisAlerts = ({ redis, monitoring }: Settings): readonly Alert[] =
           for: "10m",
           severity: "warning",
           command: check,
-          section,
         },
       ] as const)
     : []),

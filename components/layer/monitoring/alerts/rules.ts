@@ -1,3 +1,4 @@
+import { sectionOfAlert } from "../../../contract/problems/index.ts";
 import type { Settings } from "../../../settings/index.ts";
 import { ofAllStores } from "../../../settings/store-names.ts";
 import type { Alert } from "./alert.ts";
@@ -22,9 +23,6 @@ export const alertsOf = (settings: Settings, tlsExpires?: string): readonly Aler
   ...commonAlerts(settings, tlsExpires),
 ];
 
-/** A heading's anchor in a page, as GitHub and GitLab make it. */
-export const anchor = (heading: string) => heading.toLowerCase().replaceAll(" ", "-");
-
 const rule = (runbooks: string) => (alert: Alert) => ({
   alert: alert.name,
   expr: alert.expr,
@@ -33,7 +31,7 @@ const rule = (runbooks: string) => (alert: Alert) => ({
   annotations: {
     summary: alert.summary,
     description: `First: ${alert.command}`,
-    runbook_url: `${runbooks}#${anchor(alert.section)}`,
+    runbook_url: `${runbooks}#${sectionOfAlert(alert.name)}`,
   },
 });
 

@@ -5,7 +5,6 @@ import type { Alert } from "./alert.ts";
 
 const command =
   "kubectl --namespace nx-search exec deployment/nx-search-worker --container worker -- node /program/start.mjs status";
-const section = "Search is behind";
 
 const alerts = (collections: readonly string[]): readonly Alert[] => [
   {
@@ -15,7 +14,6 @@ const alerts = (collections: readonly string[]): readonly Alert[] => [
     for: "3m",
     severity: "warning",
     command,
-    section,
   },
   {
     name: "BanaSearchIncomplete",
@@ -24,7 +22,6 @@ const alerts = (collections: readonly string[]): readonly Alert[] => [
     for: "15m",
     severity: "warning",
     command,
-    section,
   },
 ];
 

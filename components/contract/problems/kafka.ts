@@ -1,0 +1,41 @@
+import type { ProblemKinds } from "./kind.ts";
+
+/** The problems of Kafka. */
+export const kafkaProblems = {
+  "kafka-unhealthy": {
+    headline: "Kafka is not healthy",
+    link: "docs/on-call.md#kafka-without-a-majority",
+  },
+  "kafka-no-controller": {
+    headline: "Kafka has no active controller",
+    link: "docs/on-call.md#kafka-without-a-majority",
+    alert: "BanaKafkaWithoutMajority",
+  },
+  "kafka-broker-down": {
+    headline: "A Kafka broker is down",
+    link: "docs/on-call.md#kafka-without-a-majority",
+  },
+  "kafka-partitions-offline": {
+    headline: "Kafka partitions have no leader",
+    link: "docs/on-call.md#kafka-without-a-majority",
+    alert: "BanaKafkaPartitionsOffline",
+  },
+  "kafka-refuses-writes": {
+    headline: "Kafka partitions refuse writes",
+    link: "docs/on-call.md#kafka-without-a-majority",
+    alert: "BanaKafkaRefusesWrites",
+  },
+  "kafka-under-replicated": {
+    headline: "Kafka partitions are under-replicated",
+    link: "docs/on-call.md#kafka-without-a-majority",
+  },
+  "kafka-rights-not-enforced": {
+    headline: "Kafka may not enforce client rights",
+    link: "docs/on-call.md#a-failed-job",
+  },
+  "consumer-lag": {
+    headline: "A consumer group is far behind",
+    link: "docs/on-call.md#consumer-lag",
+    alert: "BanaKafkaConsumerLag",
+  },
+} as const satisfies ProblemKinds;

@@ -1,0 +1,67 @@
+import type { ProblemKinds } from "./kind.ts";
+
+/** The problems of PostgreSQL and PgBouncer. */
+export const postgresqlProblems = {
+  "postgresql-unhealthy": {
+    headline: "PostgreSQL is not healthy",
+    link: "docs/on-call.md#postgresql-is-down",
+    alert: "BanaPostgresqlDown",
+  },
+  "postgresql-degraded": {
+    headline: "The PostgreSQL cluster is degraded",
+    link: "docs/on-call.md#postgresql-is-down",
+  },
+  "postgresql-read-only": {
+    headline: "PostgreSQL refuses writes",
+    link: "docs/on-call.md#postgresql-is-down",
+  },
+  "replica-not-streaming": {
+    headline: "A replica is not streaming",
+    link: "docs/on-call.md#postgresql-keeps-wal",
+    alert: "BanaPostgresqlReplicaMissing",
+  },
+  "commits-waiting": {
+    headline: "Commits are waiting for a replica",
+    link: "docs/on-call.md#postgresql-is-down",
+  },
+  "slot-not-copied": {
+    headline: "A failover could lose change events",
+    link: "docs/on-call.md#postgresql-keeps-wal",
+  },
+  "wal-not-archived": {
+    headline: "WAL archiving has stopped",
+    link: "docs/on-call.md#backups-are-too-old",
+    alert: "BanaPostgresqlArchiveFails",
+  },
+  "connections-used": {
+    headline: "Most of PostgreSQL's connections are in use",
+    link: "docs/on-call.md#too-many-connections",
+    alert: "BanaPostgresqlConnectionsUsed",
+  },
+  "pooler-not-serving": {
+    headline: "The pooler does not serve clients",
+    link: "docs/on-call.md#too-many-connections",
+    alert: "BanaPostgresqlClientsWait",
+  },
+  "rights-differ": {
+    headline: "A client's rights are not as declared",
+    link: "docs/on-call.md#a-login-is-refused",
+  },
+  "foreign-owner": {
+    headline: "The application does not own all its objects",
+    link: "docs/on-call.md#a-login-is-refused",
+  },
+  "extensions-missing": {
+    headline: "Extensions are missing",
+    link: "docs/on-call.md#first-look",
+  },
+  "sort-order-changed": {
+    headline: "Indexes may need to be rebuilt",
+    link: "docs/operations.md#when-the-sort-order-has-changed",
+  },
+  "drill-failed": {
+    headline: "PostgreSQL's backups are not verified",
+    link: "docs/on-call.md#a-failed-drill",
+    alert: "BanaPostgresqlDrillFailed",
+  },
+} as const satisfies ProblemKinds;

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { inspect } from "node:util";
 import { shellWord } from "../../components/settings/shell-word.ts";
-import { parseArguments } from "./commands/arguments.ts";
+import { parseArguments, type Options } from "./commands/arguments.ts";
 import { backupsCommand } from "./commands/backups.ts";
 import { connectCommand } from "./commands/connect.ts";
 import { downCommand } from "./commands/down.ts";
@@ -26,9 +26,11 @@ import { wasShown } from "./terminal/report.ts";
 import { UsageError } from "./terminal/usage-error.ts";
 import { checkout } from "./versions.ts";
 
-const commands: Readonly<Record<string, (target: Target, rest: readonly string[]) => Promise<number>>> = {
+type Command = (target: Target, rest: readonly string[], options: Pick<Options, "json">) => Promise<number>;
+
+const commands: Readonly<Record<string, Command>> = {
   start: startCommand,
-  status: statusCommand,
+  status: (target, _rest, options) => statusCommand(target, options),
   down: downCommand,
   kubectl: kubectlCommand,
   pulumi: pulumiCommand,
@@ -61,7 +63,7 @@ async function main(command: string, args: readonly string[]): Promise<number> {
   const run = commands[command];
   if (run === undefined)
     throw new UsageError(`Unknown command "${command}": use render, ${Object.keys(commands).join(", ")}`);
-  const { help: wantsHelp, target: chosen, rest, monitoring, nodes } = parseArguments(command, args);
+  const { help: wantsHelp, target: chosen, rest, monitoring, nodes, json } = parseArguments(command, args);
   if (wantsHelp) {
     print(help(command));
     return 0;
@@ -69,7 +71,7 @@ async function main(command: string, args: readonly string[]): Promise<number> {
   const target = chosen ?? defaultTarget(command, rest);
   if (nodes !== undefined) await chooseNodes(target, nodes);
   if (monitoring) await addMonitoring(target);
-  return run(target, rest);
+  return run(target, rest, { json });
 }
 
 const [command = "", ...args] = process.argv.slice(2);

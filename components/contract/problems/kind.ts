@@ -7,6 +7,8 @@ export interface ProblemKind {
   readonly link: `docs/${string}.md#${string}`;
   /** The alert for this kind, which links to the same section. Every alert belongs to exactly one kind. */
   readonly alert?: AlertName;
+  /** Other problems usually follow from this one, so `status` lists it before them. */
+  readonly explainsOthers?: boolean;
   /** The message can contain values of users' rows, so no part of it is presented as a command. */
   readonly quotesData?: boolean;
 }

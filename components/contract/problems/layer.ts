@@ -56,6 +56,7 @@ export const layerProblems = {
   "volume-full": {
     headline: "A volume is full or almost full",
     link: "docs/on-call.md#a-full-volume",
+    explainsOthers: true,
   },
   "nodes-unknown": {
     headline: "The nodes could not be listed",
@@ -64,6 +65,7 @@ export const layerProblems = {
   "node-lost": {
     headline: "A node is lost",
     link: "docs/on-call.md#a-lost-node",
+    explainsOthers: true,
   },
   "node-cordoned": {
     headline: "Pods are waiting for a cordoned node",

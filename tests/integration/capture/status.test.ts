@@ -3,13 +3,12 @@ import { expect, test } from "@jest/globals";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { databaseCheck } from "../../../components/stores/debezium/capture/pods.ts";
-import { generalKind } from "../../../tools/launcher/status/headlines.ts";
 import { problemFrom } from "../../../tools/launcher/status/messages.ts";
 import { summary } from "../../../tools/launcher/status/summary.ts";
 import { capturedDatabase } from "./database.ts";
 
 const { database, migrate, superuser, follow } = capturedDatabase(27200);
-const fallback = generalKind({ name: "debezium", protocol: "http" });
+const fallback = "capture-needs-repair";
 
 async function status() {
   // Nobody reads the slot here, and events must not count as late.

@@ -2,21 +2,48 @@ import { expect, test } from "@jest/globals";
 import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { generalKind, kinds } from "../../../tools/launcher/status/headlines.ts";
+import { isProblemCode, levels, problemKinds } from "../../../components/contract/problems/index.ts";
+import { alertNames } from "../../../components/settings/alert-names.ts";
 import { detailsOf, problemFrom } from "../../../tools/launcher/status/messages.ts";
-import { failure, notice, warning } from "../../../tools/launcher/status/report.ts";
+import { exitCodeOf, failure, notice, warning, type Problem } from "../../../tools/launcher/status/report.ts";
 import { searchReport } from "../../../tools/launcher/status/search-report.ts";
-import { summary } from "../../../tools/launcher/status/summary.ts";
+import { jsonSummary, summary } from "../../../tools/launcher/status/summary.ts";
 
 const adapt = (command: string) => command.replace("kubectl", "kubectl --context a");
-const fallback = generalKind({ name: "debezium", protocol: "http" });
+const fallback = "capture-needs-repair";
 const problem = (line: string) => problemFrom(line, { subject: "Debezium", fallback, adapt });
 
-test("each phrase that selects a headline is in the source of a message", () => {
-  const files = globSync(path.join(__dirname, "../../../{components,tools/launcher/status}/**/*.{ts,sh,sql,awk}"));
-  const sources = files.filter((file) => !file.endsWith("headlines.ts")).map((file) => readFileSync(file, "utf8"));
-  const code = sources.join("\n").replace(/^\s*(#|--|\/\/|\/?\*).*/gm, "");
-  expect(kinds.flatMap(({ phrases }) => phrases).filter((phrase) => !code.includes(phrase))).toEqual([]);
+test("each code that a check prints is declared", () => {
+  const files = globSync(path.join(__dirname, "../../../components/stores/**/*.{ts,sh,sql,awk}"));
+  const stated = new RegExp(`(?<=(?:${levels.join("|")}): \\[)[a-z0-9-]+(?=\\])`, "g");
+  const codes = files.flatMap((file) => readFileSync(file, "utf8").match(stated) ?? []);
+  expect(codes.filter((code) => !isProblemCode(code))).toEqual([]);
+});
+
+test("each alert belongs to exactly one kind, whose section is in the runbook", () => {
+  const kinds = Object.values(problemKinds).filter(({ alert }) => alert !== undefined);
+  expect(kinds.map(({ alert }) => alert).sort()).toEqual([...alertNames].sort());
+  expect(kinds.filter(({ link }) => !link.startsWith("docs/on-call.md#"))).toEqual([]);
+});
+
+test("the stated code and level count, whatever the wording", () => {
+  expect(problem("warning: [redis-memory] no node leads")).toEqual(
+    warning("redis-memory", ["Debezium: no node leads"]),
+  );
+  expect(problem("in progress: [snapshot-unfinished] wait").severity).toBe("in progress");
+});
+
+test.each(["of-a-later-release", "constructor"])("the unknown code %s keeps its level and its message", (code) => {
+  expect(problem(`warning: [${code}] no node leads`)).toEqual(warning(fallback, ["Debezium: no node leads"]));
+});
+
+test.each([
+  ["the volume (20 GB) can fill before a slot reaches its limit", "warning", "volume-can-fill"],
+  ["the rows of sale.orders are being sent", "in progress", "snapshot-unfinished"],
+  ["a signal has paused the snapshot", "failure", "snapshot-unfinished"],
+  ["notice: copies of sale.orders are out of date, because of a migration", "notice", "copies-outdated"],
+])("a message of 0.7.0 gets today's level: %s", (line, severity, code) => {
+  expect(problem(line)).toMatchObject({ severity, code });
 });
 
 test.each([
@@ -45,7 +72,7 @@ test("a message of 0.6.0 gets its headline, and an unknown message is shown whol
     headline: "Existing rows have not been sent to Kafka",
     details: [`Debezium: ${text}`, { command: adapt(command) }],
   });
-  expect(problem("something new")).toEqual(failure(fallback.headline, ["Debezium: something new"], fallback.link));
+  expect(problem("something new")).toEqual(failure(fallback, ["Debezium: something new"]));
 });
 
 test("values of rows are never presented as commands", () => {
@@ -53,30 +80,66 @@ test("values of rows are never presented as commands", () => {
   expect(problem(text).details).toEqual([`Debezium: ${text}`]);
 });
 
+const mild = [notice("copies-outdated", ["a\u001b[2J"], "Old"), warning("volume-can-fill", ["b"], "Risky")];
+const broken = failure("drift", ["c. Fix:", { command: "kubectl get" }], "Broken");
+const snapshot = problem("in progress: [snapshot-unfinished] rows are being sent");
+
 test("failures come first, and the verdict is last", () => {
-  const mild = [notice("Old", ["a\u001b[2J"], "x"), warning("Risky", ["b"], "y")];
-  expect(summary([...mild, failure("Broken", ["c. Fix:", { command: "kubectl get" }], "z")])).toBe(`
+  expect(summary([...mild, broken])).toBe(`
 FAILURE  Broken
          c. Fix:
            kubectl get
-         Runbook: z
+         Runbook: docs/operations.md#drift
 
 Warning  Risky
          b
-         Runbook: y
+         Runbook: docs/on-call.md#a-full-volume
 
 notice   Old
          a\\u001b[2J
-         Runbook: x
+         Runbook: docs/on-call.md#copies-are-out-of-date
 
 The data layer is NOT healthy: 1 failure, 1 warning, 1 notice.`);
   expect(summary(mild)).toMatch(/\nThe data layer is healthy: 1 warning, 1 notice\.$/);
   expect(summary([])).toBe("\nThe data layer is healthy.");
 });
 
+test("a running snapshot exits with 1, but the verdict asks for no action unless something has failed", () => {
+  expect(summary([snapshot])).toMatch(/^\nIn progress +A snapshot .*no action is needed: 1 in progress\.$/s);
+  expect([exitCodeOf([snapshot]), exitCodeOf(mild)]).toEqual([1, 0]);
+  expect(summary([snapshot, broken])).toMatch(/NOT healthy: 1 failure, 1 in progress\.$/);
+});
+
+test("a cause is listed before its effects", () => {
+  const problems = [failure("pods-not-ready", ["effect"]), failure("volume-full", ["cause"])];
+  expect(summary(problems)).toMatch(/cause.*effect/s);
+});
+
+test("scripts get the verdict, and each problem with its code and commands", () => {
+  const parsed = (problems: readonly Problem[]) => JSON.parse(jsonSummary(problems)) as { verdict: string };
+  expect(parsed([broken])).toEqual({
+    verdict: "unhealthy",
+    problems: [
+      {
+        code: "drift",
+        level: "failure",
+        headline: "Broken",
+        message: "c. Fix:\nkubectl get",
+        commands: ["kubectl get"],
+        runbook: "docs/operations.md#drift",
+      },
+    ],
+  });
+  expect([[], mild, [snapshot]].map((problems) => parsed(problems).verdict)).toEqual([
+    "healthy",
+    "healthy",
+    "in progress",
+  ]);
+});
+
 test("only a terminal gets wrapped text, and commands stay on one line", () => {
   const [text, command] = [`${"word ".repeat(50)}end`, `kubectl${" argument".repeat(30)}`];
-  const problems = [failure("Broken", [text, { command }], "z")];
+  const problems = [failure("drift", [text, { command }])];
   expect(summary(problems)).toContain(text);
   const wrapped = stripVTControlCharacters(summary(problems, 60));
   expect(

@@ -42,7 +42,7 @@ test("each line of a failing check is a problem; a check that succeeds finds non
 test("a check that cannot run is a problem, with the last line of its error", async () => {
   expect(
     await problems(checkThat("echo early >&2; echo late >&2; echo command terminated with exit code 1 >&2; exit 1")),
-  ).toEqual(["its check failed: late"]);
+  ).toEqual(["failure: [check-failed] its check failed: late"]);
 });
 
 test("several checks are one list, in their order, each in its namespace or the store's", async () => {
@@ -57,7 +57,16 @@ test("notices come after all problems, also from a check that succeeds, and hide
   const notice = "echo 'notice: old copies'";
   expect(await problems([checkThat(notice), checkThat("echo one; exit 1")])).toEqual(["one", "notice: old copies"]);
   expect(await problems(checkThat(`${notice}; echo broken >&2; exit 1`))).toEqual([
-    "its check failed: broken",
+    "failure: [check-failed] its check failed: broken",
     "notice: old copies",
+  ]);
+});
+
+test("a warning is kept although its check succeeds, and hides no error", async () => {
+  const line = "warning: [volume-can-fill] soon";
+  expect(await problems(checkThat(`echo '${line}'`))).toEqual([line]);
+  expect(await problems(checkThat(`echo '${line}'; echo broken >&2; exit 2`))).toEqual([
+    "failure: [check-failed] its check failed: broken",
+    line,
   ]);
 });

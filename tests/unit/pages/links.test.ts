@@ -1,7 +1,7 @@
 import { expect, test } from "@jest/globals";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { runbook } from "../../../tools/launcher/status/runbook.ts";
+import { problemKinds } from "../../../components/contract/problems/index.ts";
 
 const project = path.resolve(import.meta.dirname, "../../..");
 
@@ -54,7 +54,7 @@ test("the sections that messages and comments name exist", () => {
 });
 
 test("the sections that `npm run status` links to exist", () => {
-  const links = Object.values(runbook).map((link) => link.split("#"));
+  const links = Object.values(problemKinds).map(({ link }) => link.split("#"));
   expect(links.filter(([page = "", anchor = ""]) => !titlesOf(page).map(anchorOf).includes(anchor))).toEqual([]);
 });
 

@@ -1,6 +1,7 @@
 import { expect, test } from "@jest/globals";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { sectionOfAlert } from "../../../components/contract/problems/index.ts";
 import { dashboard, panels } from "../../../tools/pages/dashboards.ts";
 import type { DashboardName } from "../../../tools/pages/dashboards.ts";
 import { alerts, monitoringPage } from "../../../tools/pages/monitoring.ts";
@@ -40,9 +41,9 @@ test.each(Object.keys(panels) as DashboardName[])(
 
 test("every alert compares with a limit, and names a section for who is called", () => {
   const page = readFileSync(path.join(project, "docs/on-call.md"), "utf8");
-  for (const { expr, section, for: lasts } of alerts()) {
+  for (const { name, expr, for: lasts } of alerts()) {
     expect(expr).toMatch(/ (<|>|==) |absent\(/);
     expect(lasts).toMatch(/^\d+[mh]$/);
-    expect(page).toContain(`\n## ${section}\n`);
+    expect(page.toLowerCase().replaceAll(" ", "-")).toContain(`\n##-${sectionOfAlert(name)}\n`);
   }
 });

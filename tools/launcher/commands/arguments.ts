@@ -13,6 +13,8 @@ export interface Options {
   readonly rest: readonly string[];
   /** Whether `npm start` adds a Prometheus. */
   readonly monitoring: boolean;
+  /** Whether `npm run status` prints JSON. */
+  readonly json?: boolean;
   /** The number of nodes that `npm start` asks for. */
   readonly nodes?: number;
 }
@@ -26,19 +28,29 @@ const options = {
 
 const startOptions = { ...options, monitoring: { type: "boolean" }, nodes: { type: "string" } } as const;
 
+const statusOptions = { ...options, json: { type: "boolean" } } as const;
+
 /** Commands with words of their own beside the launcher's options. */
 const commandsWithWords = ["kubectl", "pulumi", "connect", "backups", "restore", "search"];
 
 export function parseArguments(command: string, args: readonly string[]): Options {
   const { own, rest } = commandsWithWords.includes(command) ? separate(command, args) : { own: args, rest: [] };
   try {
-    const known = command === "start" ? startOptions : options;
+    const known = command === "start" ? startOptions : command === "status" ? statusOptions : options;
     const { values, tokens } = parseArgs({ args: [...own], options: known, tokens: true });
     requireOneValue(tokens);
     const isChosen = [values.context, values.state, values.stack].some((value) => value !== undefined);
     const monitoring = "monitoring" in values && values.monitoring === true;
     const nodes = "nodes" in values && typeof values.nodes === "string" && { nodes: parseNodes(values.nodes) };
-    return { help: values.help ?? false, ...(isChosen && { target: targetOf(values) }), rest, monitoring, ...nodes };
+    const json = "json" in values && { json: true };
+    return {
+      help: values.help ?? false,
+      ...(isChosen && { target: targetOf(values) }),
+      rest,
+      monitoring,
+      ...nodes,
+      ...json,
+    };
   } catch (error) {
     throw new UsageError(`${(error as Error).message}\nSee: npm run ${command} -- --help`);
   }

@@ -46,15 +46,16 @@ The exit code is 1 for an invalid setting or a violation.
   --out DIR        write one file for each component into DIR, in place of those of an earlier run
   --help           print this help`,
 
-  status: `Usage: npm run status [-- [--context NAME | --state NAME] [--stack NAME]]
+  status: `Usage: npm run status [-- [--context NAME | --state NAME] [--stack NAME] [--json]]
 
 Reports whether the cluster's servers and pods are ready, whether each store passes its own check, what operators say about
 their objects, which alerts fire ("npm start -- --monitoring"), and which objects differ from what the stack declares:
 missing ones, and changed ones with the changed fields. "npm start" repairs objects that differ.
 
 Each problem is then listed with its fix and a link to the runbook, and the last line is the verdict. Exits with 1 if there is
-a failure. Warnings and notices do not change the exit code.
+a failure, or work in progress such as a snapshot. Warnings and notices do not change the exit code.
 
+  --json           print only the verdict and the problems, as JSON for scripts. Use "npm run -s status" to leave out npm's heading
   --context NAME   the data layer in this context of your kubeconfig, with the kubectl on PATH. A stack in your own Pulumi
                    backend is found by the context in its Pulumi.STACK.yaml, and read with the pulumi on PATH
 ${embeddedOptions}

@@ -1,7 +1,8 @@
-import type { V1ConfigMap, V1Node } from "@kubernetes/client-node";
+import type { V1ConfigMap, V1Node, V1Pod } from "@kubernetes/client-node";
 import { openClusterApi, type ClusterApi, type List } from "../../../components/kubernetes/client/api.ts";
 import { hostAndPort } from "../../../components/contract/address.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
+import { problemKinds, problemLine } from "../../../components/contract/problems/index.ts";
 import { drillName } from "../../../components/stores/postgresql/cloudnative-pg/endpoints.ts";
 import { searchWorkers } from "../../../components/stores/search/endpoint.ts";
 import { workers } from "../../../components/stores/search/pods.ts";
@@ -14,13 +15,15 @@ import { volumeProblems } from "../status/log-volumes.ts";
 import { LostPods } from "../status/pods-on-lost-nodes.ts";
 import { nodeReport } from "../status/node-reports.ts";
 import type { EndpointSlice } from "../status/operator-reports.ts";
-import { isFine, type Pod, podLines, podProblems, withoutRetried } from "../status/pod-lines.ts";
+import { isFine, isOfLayer, type Pod, podLines, podProblems, withoutRetried } from "../status/pod-lines.ts";
 import { firingAlerts } from "../status/prometheus.ts";
 import { clusterChecks, driftChecks, endpointSlice, list, listIn } from "../status/cluster-checks.ts";
-import { generalKind } from "../status/headlines.ts";
+import { fullVolumes } from "../status/full-volumes.ts";
+import { generalCode } from "../status/released-phrases.ts";
 import { problemFrom } from "../status/messages.ts";
 import {
   check,
+  exitCodeOf,
   failedCheck,
   failure,
   hasFailure,
@@ -33,9 +36,8 @@ import {
   type Problem,
   type Report,
 } from "../status/report.ts";
-import { runbook } from "../status/runbook.ts";
 import { searchReport } from "../status/search-report.ts";
-import { summary } from "../status/summary.ts";
+import { jsonSummary, summary } from "../status/summary.ts";
 import { problemsOf } from "../status/store-checks.ts";
 import { tlsReport } from "../status/tls.ts";
 import { declaredObjects } from "../drift/declared.ts";
@@ -44,46 +46,65 @@ import { hasMonitoring } from "../pulumi/monitoring.ts";
 import { clusterOf, connectionsIn, deployedStack, reporterOf, type DeployedStack } from "../pulumi/stores.ts";
 import { commandsFor, kubectlHint, startHint, stateDirectory, type Target } from "../pulumi/target.ts";
 import { print, printStyled } from "../terminal/print.ts";
+import { UsageError } from "../terminal/usage-error.ts";
 import { kubectlFor } from "./connect.ts";
 import { anyWorker, askWorker } from "./search.ts";
 
 /**
- * `npm run status`: exit code 0 if the cluster runs, all pods are ready or completed, no object differs from the stack,
- * no node is lost or critical, every store passes its check and the last backup succeeded, else 1.
+ * `npm run status`. It exits with 1 if it finds a failure or work in progress, and otherwise with 0.
+ * With `json`, it prints no table, and also reports as JSON that it could not reach the layer.
  */
-export async function statusCommand(given: Target): Promise<number> {
+export async function statusCommand(given: Target, { json = false } = {}): Promise<number> {
+  if (json) {
+    const found = await findProblems(given, () => undefined).catch((error: unknown) => {
+      if (error instanceof UsageError) throw error;
+      return unchecked("status", error).problems;
+    });
+    printStyled(jsonSummary(found));
+    return exitCodeOf(found);
+  }
+  const problems = await findProblems(given, print);
+  // Such a layer has nothing to summarize, and the reason has been printed.
+  if (problems.some(({ code }) => code === "not-running" || code === "not-deployed")) return 1;
+  printStyled(summary(problems, process.stdout.isTTY ? process.stdout.columns : undefined));
+  return exitCodeOf(problems);
+}
+
+/** Runs all checks, and passes on the rows of the table as soon as they are known. */
+async function findProblems(given: Target, printRow: (line: string) => void): Promise<readonly Problem[]> {
   const target = deployedTarget(given);
-  if (!(await isClusterRunning(target))) {
-    print(`Start it with: ${startHint(target)}${otherLayers(target, "status")}`);
-    print("The data layer is NOT running.");
-    return 1;
+  if (!(await isClusterRunning(target, printRow))) {
+    printRow(`Start it with: ${startHint(target)}${otherLayers(target, "status")}`);
+    printRow("The data layer is NOT running.");
+    return [failure("not-running", ["Start it with:", { command: startHint(target) }])];
   }
   const api = openClusterApi(clusterOf(target));
-  const { lost, ...pods } = await podReport(target, api).catch((error: unknown) => ({
+  const { lost, reachable, ...pods } = await podReport(target, api).catch((error: unknown) => ({
     ...unchecked("pods", error),
     lost: new LostPods([], []),
+    reachable: [],
   }));
   const problems: Problem[] = [];
   const show = (report: Report) => {
-    for (const line of report.lines) print(line);
+    for (const line of report.lines) printRow(line);
     problems.push(...report.problems);
   };
   show(pods);
   const deployed = await deployedStack(target).catch((error: unknown) => void show(unchecked("stack", error)));
   if (deployed && declaredObjects(deployed.stack.state).length === 0) {
-    print(`The data layer is not deployed. Deploy it with: ${startHint(target)}`);
-    return 1;
+    printRow(`The data layer is not deployed. Deploy it with: ${startHint(target)}`);
+    return [failure("not-deployed", ["Deploy it with:", { command: startHint(target) }])];
   }
   for (const { pid, hostname, timestamp } of deployed?.locks ?? []) {
     const holder = `process ${pid} on ${hostname}, since ${timestamp}`;
     const details = [`The stack is locked by ${holder}. Objects may differ from the stack until the update ends.`];
-    show(reported(row("stack", "updating", holder), notice("An update is running", details, runbook.update)));
+    show(reported(row("stack", "updating", holder), notice("update-running", details)));
   }
   const [reports, drift] = await reporterOf(target).phase("Checking the data layer", () => {
     const checks = [
       ...(deployed ? storeChecks(target, api, deployed, lost) : [check("tls", () => tlsReport(target, api))]),
       ...clusterChecks(target, api, lost),
-      check("alert", async () => (hasMonitoring(target) ? firingAlerts(await kubectlFor(target)) : joined([]))),
+      check("volumes", async () => fullVolumes(await kubectlFor(target), api, reachable, kubectlHint(target))),
     ];
     return Promise.all([Promise.all(checks), Promise.all(deployed ? driftChecks(target, api, deployed) : [])]);
   });
@@ -92,14 +113,14 @@ export async function statusCommand(given: Target): Promise<number> {
     // Causes come before their effects: a manual change can explain missing pods, and missing pods can explain what the stores report.
     problems: joined([...drift.toReversed(), ...reports]).problems,
   });
-  printStyled(summary(problems, process.stdout.isTTY ? process.stdout.columns : undefined));
-  return hasFailure(problems) ? 1 : 0;
+  if (hasMonitoring(target)) show(await check("alert", async () => firingAlerts(await kubectlFor(target), problems)));
+  return problems;
 }
 
 /** The nodes come first: a lost one explains most of what follows. */
-async function podReport(target: Target, api: ClusterApi): Promise<Report & { readonly lost: LostPods }> {
+async function podReport(target: Target, api: ClusterApi) {
   const [pods, { object: known }, { object: redis }] = await Promise.all([
-    list<Pod>(target, api, { apiVersion: "v1", kind: "Pod" }, "pods"),
+    list<Pod & V1Pod>(target, api, { apiVersion: "v1", kind: "Pod" }, "pods"),
     api.lookUp<List<V1Node>>("/api/v1/nodes").catch(() => ({ object: undefined })),
     api.lookUp<V1ConfigMap>("/api/v1/namespaces/nx-broker/configmaps/nx-redis"),
   ]);
@@ -111,11 +132,10 @@ async function podReport(target: Target, api: ClusterApi): Promise<Report & { re
     ? nodeReport(known.items, pods.items, { kubectl, update: startHint(target) }, hasRedisReplicas)
     : reported(
         row("nodes", "unknown", "they could not be listed"),
-        warning(
-          "The nodes could not be listed",
-          ["Lost nodes and the placement of pods were not checked. See why:", { command: `${kubectl} get nodes` }],
-          runbook.lostNode,
-        ),
+        warning("nodes-unknown", [
+          "Lost nodes and the placement of pods were not checked. See why:",
+          { command: `${kubectl} get nodes` },
+        ]),
       );
   const current = withoutRetried(pods.items);
   const events = await eventsAround(
@@ -124,7 +144,8 @@ async function podReport(target: Target, api: ClusterApi): Promise<Report & { re
   );
   const lines = podLines(current, events.items, keptJobs, (pod) => lost.has(pod));
   const problems = podProblems(current, keptJobs, kubectl);
-  return { ...joined([nodes, { lines, problems }, pods.unread, events.unread]), lost };
+  const reachable = pods.items.filter((pod) => isOfLayer(pod) && !lost.has(pod));
+  return { ...joined([nodes, { lines, problems }, pods.unread, events.unread]), lost, reachable };
 }
 
 /** The events of these pods' namespaces. No others are read, because a deployer has no access to those of the operators. */
@@ -170,39 +191,47 @@ async function storeReport(
     Promise.all([kubectl, listed])
       .then(([found, pods = []]) => volumeProblems(found, connection, pods))
       .catch(note),
-    served.then((all) => all.flatMap((each) => (each.connection === connection ? (each.problem ?? []) : [])), note),
+    served.then(
+      (all) =>
+        all.flatMap((each) =>
+          each.connection === connection && each.problem
+            ? problemLine("failure", "certificate-not-trusted", each.problem)
+            : [],
+        ),
+      note,
+    ),
   ]);
   const { title, namespace, service } = connection;
   const source = {
     subject: title,
-    fallback: generalKind(connection),
+    fallback: generalCode(connection),
     adapt: (command: string) => commandsFor(target, command),
   };
   const found = answers.flatMap((lines) => lines ?? []).map((line) => problemFrom(lost.correct(line), source));
   let state = errors.length > 0 ? "unknown" : "ready";
-  if (hasFailure(found)) state = "failing";
+  if (exitCodeOf(found) !== 0) state = hasFailure(found) ? "failing" : "working";
   if (ready?.length === 0) {
     state = "no pod";
     const details = [
       `${title}: clients cannot connect to the Service ${service}. List the pods:`,
       { command: `${kubectlHint(target)} get pods --namespace ${namespace} --output wide` },
     ];
-    found.unshift(failure("A store's Service reaches no ready pod", details, source.fallback.link));
+    found.unshift({ ...failure("service-without-pod", details), link: problemKinds[source.fallback].link });
   }
   const unknown = [...new Set(errors)].map((error) => failedCheck(title, commandsFor(target, error)));
   return reported(row("store", state, `${title}, ${hostAndPort(connection)}`), ...found, ...unknown);
 }
 
 /** Prints the state of the embedded cluster and its servers, or whether the user's cluster answers. */
-async function isClusterRunning({ name, context }: Target): Promise<boolean> {
+async function isClusterRunning({ name, context }: Target, printRow: (line: string) => void): Promise<boolean> {
   if (context !== undefined) {
     await openClusterApi({ context }).checkAccess();
-    print(`cluster  running    context ${context}`);
+    printRow(`cluster  running    context ${context}`);
     return true;
   }
   const { state, problem, services } = await status({ stateDir: stateDirectory(name) });
-  print(`cluster  ${state}${problem === undefined ? "" : `: ${problem}`}`);
-  for (const service of services) print(`         ${service.state.padEnd(10)} ${service.name}`);
+  printRow(`cluster  ${state}${problem === undefined ? "" : `: ${problem}`}`);
+  for (const service of services) printRow(`         ${service.state.padEnd(10)} ${service.name}`);
   return state === "running";
 }
 

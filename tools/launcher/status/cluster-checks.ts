@@ -1,4 +1,5 @@
 /** The parts of `npm run status` about operators, backups and drift. */
+import { problemKinds, type ProblemCode } from "../../../components/contract/problems/index.ts";
 import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
 import { namespace as postgresql } from "../../../components/stores/postgresql/cloudnative-pg/names.ts";
 import { drillReport } from "../backups/drill.ts";
@@ -15,7 +16,6 @@ import { operatedObjectReports } from "./operated-objects.ts";
 import { type EndpointSlice, operatorReports, type PostgresqlCluster } from "./operator-reports.ts";
 import type { LostPods } from "./pods-on-lost-nodes.ts";
 import { check, failure, firstFew, joined, reported, row, unchecked, type Report } from "./report.ts";
-import { runbook } from "./runbook.ts";
 
 export const endpointSlice = { apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice" };
 
@@ -38,14 +38,10 @@ export async function listIn<T>(scopes: readonly (string | undefined)[], api: Cl
 }
 
 /** A failure for each message, and one row if there is any. */
-const failing = (
-  part: "operator" | "backups",
-  headline: string,
-  link: string,
-  messages: readonly string[],
-): Report => ({
-  lines: messages.length > 0 ? [row(part, part === "operator" ? "reports" : "failing", headline)] : [],
-  problems: messages.map((message) => failure(headline, detailsOf(message), link)),
+const failing = (part: "operator" | "backups", code: ProblemCode, messages: readonly string[]): Report => ({
+  lines:
+    messages.length > 0 ? [row(part, part === "operator" ? "reports" : "failing", problemKinds[code].headline)] : [],
+  problems: messages.map((message) => failure(code, detailsOf(message))),
 });
 
 /** What can be checked without the stack's state. */
@@ -57,26 +53,23 @@ export function clusterChecks(target: Target, api: ClusterApi, lost: LostPods): 
       const clusters = await api.list<PostgresqlCluster>(kind, postgresql);
       const slices = await list<EndpointSlice>(target, api, endpointSlice, "operator");
       const messages = operatorReports(clusters, slices.items, hint).map((message) => lost.correct(message));
-      return joined([
-        failing("operator", "The PostgreSQL cluster is degraded", runbook.postgresql, messages),
-        slices.unread,
-      ]);
+      return joined([failing("operator", "postgresql-degraded", messages), slices.unread]);
     }),
     check("operator", async () => {
       const messages = await operatedObjectReports(api, watchedNamespaces, hint);
-      return failing("operator", "A resource of an operator is not healthy", runbook.operator, messages);
+      return failing("operator", "operator-unhealthy", messages);
     }),
     check("backups", async () => {
       const reports = (await readJobBackups(api)).flatMap((known) => jobReports(known, Date.now(), hint));
       const messages = reports.flatMap(({ store, problems }) => problems.map((problem) => `${store}: ${problem}`));
-      return failing("backups", "A backup has failed or is overdue", runbook.backups, messages);
+      return failing("backups", "backup-overdue", messages);
     }),
     check("backups", async () => {
       const drill = drillReport(await readJobObjects(api, postgresql), Date.now(), hint);
       if (drill === undefined) return joined([]);
       return joined([
         reported(row("backups", "drill", drill.passed)),
-        failing("backups", "PostgreSQL's backups are not verified", runbook.drill, drill.problems),
+        failing("backups", "drill-failed", drill.problems),
       ]);
     }),
   ];
@@ -90,9 +83,7 @@ export function driftChecks(target: Target, api: ClusterApi, { stack }: Deployed
       const command = `${kubectlHint(target)} get events --all-namespaces --field-selector type=Warning`;
       return {
         lines: unready.map((line) => row("pods", "missing", line)),
-        problems: [
-          failure("Workloads have too few ready pods", [...unready, "See why:", { command }], runbook.firstLook),
-        ],
+        problems: [failure("pods-missing", [...unready, "See why:", { command }])],
       };
     }),
     check("object", async () => {
@@ -100,7 +91,7 @@ export function driftChecks(target: Target, api: ClusterApi, { stack }: Deployed
       if (differences.length === 0) return joined([]);
       const lines = differences.map((line) => row("object", "differs", line));
       const details = [...firstFew(differences), "Repair them with:", { command: startHint(target) }];
-      return { lines, problems: [failure("Objects differ from the stack", details, runbook.drift)] };
+      return { lines, problems: [failure("drift", details)] };
     }),
   ];
 }

@@ -1,6 +1,7 @@
 /** Whether Kafka's busy topics fit the brokers' volumes. Only the brokers know the topics of change events, and which are busy. */
 import path from "node:path";
 import type { Connection, LogVolumes } from "../../../components/contract/connection.ts";
+import { problemLine } from "../../../components/contract/problems/index.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { execIn } from "./store-checks.ts";
 
@@ -55,7 +56,9 @@ export async function volumeProblems(
   const problems = brokers.map(async (pod) => {
     // Not by the exit code: du cannot enter lost+found, and segments vanish while it runs.
     const { stdout, stderr } = await execIn(kubectl, { ...client, namespace, pod, command: listSizes });
-    return lackOfSpace(pod, stdout || stderr, logVolumes);
+    return lackOfSpace(pod, stdout || stderr, logVolumes).map((message) =>
+      problemLine("warning", "volume-can-fill", message),
+    );
   });
   return (await Promise.all(problems)).flat();
 }

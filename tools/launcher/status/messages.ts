@@ -1,7 +1,13 @@
 /** Turns the one-line messages of checks into problems. `Check` in components/contract/connection.ts describes their format. */
-import { noticePrefix } from "../../../components/contract/connection.ts";
-import { kinds, type Kind } from "./headlines.ts";
-import type { Detail, Problem } from "./report.ts";
+import {
+  isProblemCode,
+  levels,
+  problemKinds,
+  type Level,
+  type ProblemCode,
+} from "../../../components/contract/problems/index.ts";
+import { recognize } from "./released-phrases.ts";
+import { problem, type Detail, type Problem } from "./report.ts";
 
 /** PostgreSQL puts double quotes around every name that is more than a plain word. */
 const quoted = /"[^"]*"/g;
@@ -24,28 +30,32 @@ export function detailsOf(message: string): Detail[] {
   return [...details, message.slice(end).trim()].filter((detail) => detail !== "");
 }
 
-function kindOf(message: string): Kind | undefined {
-  const ownWords = message.replace(quoted, '""');
-  const places = kinds.flatMap((kind) => kind.phrases.map((phrase) => ({ kind, at: ownWords.indexOf(phrase) })));
-  return places.filter(({ at }) => at >= 0).sort((a, b) => a.at - b.at)[0]?.kind;
+const statement = new RegExp(`^(?:(${levels.join("|")}): (?:\\[([a-z0-9-]+)\\] )?)?(.*)$`, "s");
+
+/** The parts of a check's line. An earlier release states no code, and a level only for notices. */
+export function partsOf(line: string): { readonly level?: Level; readonly code?: string; readonly message: string } {
+  const [, level, code, message = ""] = statement.exec(line) ?? [];
+  return { level: levels.find((each) => each === level), code, message };
 }
 
 export interface Source {
   /** The store or collection that was checked. */
   readonly subject: string;
-  /** The kind of a message that has no known phrase. */
-  readonly fallback: Kind;
+  /** For a message that this release does not know, such as one of a later release. */
+  readonly fallback: ProblemCode;
   /** Adapts a command to the user's cluster and stack. */
   readonly adapt: (command: string) => string;
 }
 
 export function problemFrom(line: string, { subject, fallback, adapt }: Source): Problem {
-  const isNotice = line.startsWith(noticePrefix);
-  const message = line.slice(isNotice ? noticePrefix.length : 0).replace(referenceToRunbook, "");
-  const { headline, link, quotesData } = kindOf(message) ?? fallback;
+  const stated = partsOf(line);
+  const message = stated.message.replace(referenceToRunbook, "");
+  const recognized = stated.code === undefined ? recognize(message) : undefined;
+  const given = stated.code ?? recognized?.code ?? fallback;
+  const code = isProblemCode(given) ? given : fallback;
   const text = `${subject}: ${message}`;
-  const details = quotesData
+  const details = problemKinds[code].quotesData
     ? [text]
     : detailsOf(text).map((detail) => (typeof detail === "string" ? detail : { command: adapt(detail.command) }));
-  return { severity: isNotice ? "notice" : "failure", headline, details, link };
+  return problem(stated.level ?? recognized?.level ?? "failure")(code, details);
 }

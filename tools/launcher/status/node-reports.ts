@@ -11,7 +11,6 @@ import {
 } from "../../../components/layer/placement/nodes.ts";
 import type { Pod } from "./pod-lines.ts";
 import { failure, joined, reported, row, warning, type Detail, type Report } from "./report.ts";
-import { runbook } from "./runbook.ts";
 
 /** Servers by the names of their pods, without the number. */
 const titles: Readonly<Record<string, string>> = {
@@ -88,16 +87,13 @@ function absences(nodes: readonly V1Node[], pods: readonly Pod[], stores: readon
         `Waiting for a node: ${names(waitingFor(node))}. When the maintenance of ${nameOf(node)} is over:`,
         { command: `${kubectl} uncordon ${nameOf(node)}` },
       ];
-      return reported(
-        row("node", "cordoned", nameOf(node)),
-        failure("Pods are waiting for a cordoned node", details, runbook.drains),
-      );
+      return reported(row("node", "cordoned", nameOf(node)), failure("node-cordoned", details));
     });
   if (ofLost.length === 0) return ofCordoned;
   const loss = failure(
-    ofLost.length === 1 ? "A node is lost" : `${ofLost.length} nodes are lost`,
+    "node-lost",
     [...ofLost.flatMap(({ details }) => details), ...effects, "Start the machine again, or replace it."],
-    runbook.lostNode,
+    ofLost.length === 1 ? undefined : `${ofLost.length} nodes are lost`,
   );
   return [{ lines: ofLost.map(({ line }) => line), problems: [loss] }, ...ofCordoned];
 }
@@ -124,12 +120,7 @@ function blockedSwitchover({ title, pods }: Store, nodes: readonly V1Node[], kub
         { command: `${kubectl} uncordon ${replica.spec?.nodeName}` },
       ];
   const details = [`All nodes of ${title} are cordoned, so no replica can take over.`, ...fix];
-  return [
-    reported(
-      row("node", "cordoned", `all nodes of ${title}`),
-      failure("The drain of PostgreSQL's primary cannot end", details, runbook.drains),
-    ),
-  ];
+  return [reported(row("node", "cordoned", `all nodes of ${title}`), failure("drain-stuck", details))];
 }
 
 /** The nodes, or zones, that have more of a store's pods than it can lose. */
@@ -151,8 +142,8 @@ function risks(store: Store, nodes: readonly V1Node[], kind: "node" | "zone", up
     return reported(
       row(kind, "critical", `${domain}: its loss can stop ${store.title}`),
       isAvoidable
-        ? failure(headline, [affected, ...move], runbook.sharedNode)
-        : warning(headline, [affected, `The pool needs a third ${kind}.`], runbook.sharedNode),
+        ? failure("single-point-of-failure", [affected, ...move], headline)
+        : warning("single-point-of-failure", [affected, `The pool needs a third ${kind}.`], headline),
     );
   });
 }
@@ -180,7 +171,7 @@ function helperRisks(pods: readonly Pod[], nodes: readonly V1Node[], kubectl: st
     const problem = pool.length >= fewestDomains ? failure : warning;
     return reported(
       row("node", "critical", `${nameOf(node)}: it has all pods of ${name}`),
-      problem("PostgreSQL depends on one node", [affected, ...fix], runbook.sharedNode),
+      problem("single-point-of-failure", [affected, ...fix], "PostgreSQL depends on one node"),
     );
   });
 }

@@ -5,12 +5,16 @@ import {
   problemLine,
   type PodStatus,
 } from "../../../components/kubernetes/client/container-problems.ts";
-import { isPartOfDataLayer } from "../../../components/contract/names.ts";
+import {
+  certManagerNamespace,
+  isPartOfDataLayer,
+  operatorsNamespace,
+  strimziNamespace,
+} from "../../../components/contract/names.ts";
 import type { NodeChoice } from "../../../components/layer/placement/nodes.ts";
 import { type FailedProbe, latestProbeFailures } from "./failed-probes.ts";
 import { killedForMemory } from "./memory.ts";
-import { failure, firstFew, warning, type Problem } from "./report.ts";
-import { runbook } from "./runbook.ts";
+import { failure, firstFew, warning, type Detail, type Problem } from "./report.ts";
 
 export interface Pod extends PodStatus {
   readonly metadata: PodStatus["metadata"] & {
@@ -51,26 +55,44 @@ export function podLines(
   });
 }
 
-/** One failure for all pods that are not ready, and a warning for each container that has run out of memory. */
-export function podProblems(pods: readonly Pod[], keptJobs: readonly string[], kubectl: string): Problem[] {
-  const nameOf = ({ metadata }: Pod) => `${metadata.namespace}/${metadata.name}`;
-  const warnings = pods.flatMap((pod) =>
-    killedForMemory(pod).map((text) =>
-      warning("A container ran out of memory", [`${nameOf(pod)}: ${text}`], runbook.firstLook),
-    ),
-  );
-  const unready = pods.filter((pod) => !isFine(pod, keptJobs));
-  // An application's pod is often unready only because a store's pod is.
-  const first = (unready.find(({ metadata }) => isPartOfDataLayer(metadata.labels)) ?? unready[0])?.metadata;
-  if (first === undefined) return warnings;
-  const headline = unready.length === 1 ? "A pod is not ready" : `${unready.length} pods are not ready`;
+/** Where the operators run, and the services of the embedded cluster. The layer depends on every pod there. */
+const supportingNamespaces: readonly string[] = [
+  ...[operatorsNamespace, strimziNamespace, certManagerNamespace],
+  ...["kube-system", "local-path-storage", "object-store", "monitoring"],
+];
+
+/** Operators replace some labels of the pods that they create, so the name also counts in the stores' namespaces. */
+export const isOfLayer = ({ metadata: { namespace, name, labels } }: Pod): boolean =>
+  isPartOfDataLayer(labels) ||
+  supportingNamespaces.includes(namespace) ||
+  (["nx-persistent", "nx-broker", "nx-search"].includes(namespace) && name.startsWith("nx-"));
+
+const nameOf = ({ metadata }: Pod) => `${metadata.namespace}/${metadata.name}`;
+
+function notReady(pods: readonly Pod[], kubectl: string, make: (details: readonly Detail[]) => Problem): Problem[] {
+  const first = (pods.find(({ metadata }) => isPartOfDataLayer(metadata.labels)) ?? pods[0])?.metadata;
+  if (first === undefined) return [];
   const details = [
-    unready.map(nameOf).join(", "),
-    ...firstFew(containerProblems(unready).map(problemLine)),
+    pods.map(nameOf).join(", "),
+    ...firstFew(containerProblems(pods).map(problemLine)),
     "The pods' rows above may say more. To see a pod's state and events:",
     { command: `${kubectl} describe pod --namespace ${first.namespace} ${first.name}` },
   ];
-  return [failure(headline, details, runbook.firstLook), ...warnings];
+  return [make(details)];
+}
+
+/** One failure for the layer's pods that are not ready, one warning for other such pods, and one for each container that ran out of memory. */
+export function podProblems(pods: readonly Pod[], keptJobs: readonly string[], kubectl: string): Problem[] {
+  const unready = pods.filter((pod) => !isFine(pod, keptJobs));
+  const [own, others] = [unready.filter(isOfLayer), unready.filter((pod) => !isOfLayer(pod))];
+  const headline = own.length === 1 ? "A pod is not ready" : `${own.length} pods are not ready`;
+  return [
+    ...notReady(own, kubectl, (details) => failure("pods-not-ready", details, headline)),
+    ...notReady(others, kubectl, (details) => warning("other-pods-not-ready", details)),
+    ...pods.flatMap((pod) =>
+      killedForMemory(pod).map((text) => warning("container-out-of-memory", [`${nameOf(pod)}: ${text}`])),
+    ),
+  ];
 }
 
 /** Leaves out the failed attempts of Jobs that then succeeded. */

@@ -1,12 +1,12 @@
 /** The embedded cluster's Prometheus. */
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
+import { codeOfAlert } from "../../../components/contract/problems/index.ts";
 import { prometheus } from "../../local/monitoring.ts";
 import { print, printError } from "../terminal/print.ts";
 import { forward, type Kubectl } from "../cluster/kubectl.ts";
 import { detailsOf } from "./messages.ts";
-import { failure, joined, reported, row, type Report } from "./report.ts";
-import { runbook } from "./runbook.ts";
+import { failure, joined, reported, row, warning, type Problem, type Report } from "./report.ts";
 
 interface Answer {
   readonly data: {
@@ -18,8 +18,11 @@ interface Answer {
   };
 }
 
-/** What fires: each alert with what is wrong, and the first command. */
-export async function firingAlerts(kubectl: Kubectl): Promise<Report> {
+/**
+ * Each alert that fires, with what is wrong and the first command.
+ * @param found what the checks have reported. An alert is a failure, unless a check calls the same kind of problem a warning.
+ */
+export async function firingAlerts(kubectl: Kubectl, found: readonly Problem[]): Promise<Report> {
   const { namespace, service } = prometheus;
   const place = `/api/v1/namespaces/${namespace}/services/${service}:web/proxy/api/v1/alerts`;
   const { stdout } = await promisify(execFile)(kubectl.program, [...kubectl.cluster, "get", "--raw", place], {
@@ -30,10 +33,10 @@ export async function firingAlerts(kubectl: Kubectl): Promise<Report> {
   return joined(
     firing.map(({ labels: { alertname = "" }, annotations: { summary, description, runbook_url: link } }) => {
       const details = [summary, description].flatMap((text) => detailsOf(text ?? ""));
-      return reported(
-        row("alert", "firing", alertname),
-        failure(`The alert ${alertname} is firing`, details, link ?? runbook.firstLook),
-      );
+      const code = codeOfAlert(alertname) ?? "alert-firing";
+      const level = found.find((each) => each.code === code)?.severity === "warning" ? warning : failure;
+      const alert = level(code, details, `The alert ${alertname} is firing`);
+      return reported(row("alert", "firing", alertname), { ...alert, link: link ?? alert.link });
     }),
   );
 }

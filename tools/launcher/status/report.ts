@@ -1,14 +1,11 @@
-import { runbook } from "./runbook.ts";
-
-/** Only a failure changes the exit code. A warning is a risk, and a notice asks for attention although nothing is broken. */
-export const severities = ["failure", "warning", "notice"] as const;
-export type Severity = (typeof severities)[number];
+import { failsCheck, problemKinds, type Level, type ProblemCode } from "../../../components/contract/problems/index.ts";
 
 /** A paragraph of text, or a command that gets a line of its own. */
 export type Detail = string | { readonly command: string };
 
 export interface Problem {
-  readonly severity: Severity;
+  readonly severity: Level;
+  readonly code: ProblemCode;
   readonly headline: string;
   /** What is affected, and then what to do. */
   readonly details: readonly Detail[];
@@ -21,15 +18,25 @@ export interface Report {
   readonly problems: readonly Problem[];
 }
 
-const problem =
-  (severity: Severity) =>
-  (headline: string, details: readonly Detail[], link: string): Problem => ({ severity, headline, details, link });
+/** Makes problems of this level. A problem may have a more specific headline than its kind, such as one with a number. */
+export const problem =
+  (severity: Level) =>
+  (code: ProblemCode, details: readonly Detail[], headline = problemKinds[code].headline): Problem => ({
+    severity,
+    code,
+    headline,
+    details,
+    link: problemKinds[code].link,
+  });
 export const failure = problem("failure");
 export const warning = problem("warning");
 export const notice = problem("notice");
 
 export const hasFailure = (problems: readonly Problem[]): boolean =>
   problems.some(({ severity }) => severity === "failure");
+
+export const exitCodeOf = (problems: readonly Problem[]): number =>
+  problems.some(({ severity }) => failsCheck(severity)) ? 1 : 0;
 
 /** Keeps a problem short when it repeats what the rows say. */
 export const firstFew = (lines: readonly string[]): readonly string[] =>
@@ -47,7 +54,7 @@ export const joined = (reports: readonly Report[]): Report => ({
 });
 
 export const failedCheck = (subject: string, message: string): Problem =>
-  failure("A check could not run", [`${subject}: ${message}`], runbook.firstLook);
+  failure("check-failed", [`${subject}: ${message}`]);
 
 export function unchecked(part: string, error: unknown): Report {
   const message = (error as Error).message.trim();

@@ -1,5 +1,4 @@
 import { noticePrefix } from "../../../components/contract/connection.ts";
-import { searchKind } from "./headlines.ts";
 import { problemFrom, type Source } from "./messages.ts";
 import { failedCheck, hasFailure, joined, reported, type Report } from "./report.ts";
 
@@ -19,7 +18,7 @@ export function searchReport({ text, isWell }: SearchAnswer, adapt: Source["adap
       const [, state, subject = "search", figures = ""] = /^(\w+) +(.*?): (.*)/.exec(line) ?? [];
       // A collection that is still being built fails without a message.
       if (state === "failing" && messages.every(isNote)) messages.unshift(figures);
-      const source = { subject, fallback: searchKind, adapt };
+      const source = { subject, fallback: "search-not-current", adapt } as const;
       const found = messages.map((each) => problemFrom(isWell || isNote(each) ? noticePrefix + each : each, source));
       return reported(`search   ${line}`, ...found);
     }),

@@ -1,13 +1,15 @@
-import { noticePrefix, type Check, type Connection } from "../../../components/contract/connection.ts";
+import type { Check, Connection } from "../../../components/contract/connection.ts";
+import { failsCheck, levels, problemLine } from "../../../components/contract/problems/index.ts";
 import { run } from "../programs.ts";
 import type { Kubectl } from "../cluster/kubectl.ts";
+import { partsOf } from "./messages.ts";
 
-const TIMEOUT_MS = 30_000;
+export const TIMEOUT_MS = 30_000;
 
 type ChoosePod = (namespace: string, target: string) => Promise<string>;
 
 /**
- * What a store's own checks find wrong; empty if it has none, or all is well. Notices come last.
+ * What a store's own checks find wrong; empty if it has none, or all is well. The most urgent lines come first.
  * @param choosePod where a check runs; rejects if it cannot run. @default where kubectl chooses
  */
 export async function problemsOf(
@@ -19,16 +21,16 @@ export async function problemsOf(
     [connection.check ?? []].flat().map(({ namespace = connection.namespace, ...check }) =>
       choosePod(namespace, check.pod).then(
         (pod) => problemsIn(kubectl, { ...check, namespace, pod }),
-        (error: unknown) => [(error as Error).message],
+        (error: unknown) => [problemLine("failure", "check-failed", (error as Error).message)],
       ),
     ),
   );
-  return problems.flat().sort((one, other) => Number(isNotice(one)) - Number(isNotice(other)));
+  return problems.flat().sort((one, other) => levels.indexOf(levelOf(one)) - levels.indexOf(levelOf(other)));
 }
 
-const isNotice = (line: string): boolean => line.startsWith(noticePrefix);
+const levelOf = (line: string) => partsOf(line).level ?? "failure";
 
-type PlacedCheck = Check & Pick<Connection, "namespace">;
+type PlacedCheck = Omit<Check, "namespace"> & { readonly namespace: string };
 
 export function execIn({ program, cluster, env }: Kubectl, { namespace, pod, container, command }: PlacedCheck) {
   const exec = ["exec", "--quiet", "--namespace", namespace, pod, "--container", container];
@@ -38,11 +40,12 @@ export function execIn({ program, cluster, env }: Kubectl, { namespace, pod, con
 async function problemsIn(kubectl: Kubectl, check: PlacedCheck): Promise<string[]> {
   const { code, stdout, stderr } = await execIn(kubectl, check);
   const lines = nonEmptyLines(stdout);
-  if (code === 0) return lines.filter(isNotice);
-  if (!lines.every(isNotice)) return lines;
+  if (code === 0) return lines.filter((line) => partsOf(line).level !== undefined);
+  if (lines.map(levelOf).some(failsCheck)) return lines;
   // kubectl's own last line only repeats the exit code.
   const errors = nonEmptyLines(stderr).filter((line) => !line.startsWith("command terminated with exit code"));
-  return [`its check failed: ${errors.at(-1) ?? `no answer in ${TIMEOUT_MS / 1000} s`}`, ...lines];
+  const reason = errors.at(-1) ?? `no answer in ${TIMEOUT_MS / 1000} s`;
+  return [problemLine("failure", "check-failed", `its check failed: ${reason}`), ...lines];
 }
 
 const nonEmptyLines = (text: string): string[] => text.split("\n").filter((line) => line.trim() !== "");

@@ -1,11 +1,13 @@
-/** The end of `npm run status`: a block for each problem, and the verdict. */
+/** The result of `npm run status`: the problems and the verdict, for a person or for a script. */
 import { styleText } from "node:util";
+import { levels, problemKinds, type Level } from "../../../components/contract/problems/index.ts";
 import { displayed } from "../terminal/print.ts";
-import { hasFailure, severities, type Detail, type Problem } from "./report.ts";
+import { exitCodeOf, hasFailure, type Detail, type Problem } from "./report.ts";
 
 /** The labels differ in their case too, so that failures stand out without colour. */
 const looks = {
   failure: { label: "FAILURE", colour: "red" },
+  "in progress": { label: "In progress", colour: "blue" },
   warning: { label: "Warning", colour: "yellow" },
   notice: { label: "notice", colour: "cyan" },
 } as const;
@@ -22,13 +24,27 @@ function linesOf(detail: Detail, columns: number | undefined): string[] {
   return lines.flatMap((line) => line.match(new RegExp(`\\S.{0,${width - 1}}(?=\\s|$)|\\S+`, "g")) ?? []);
 }
 
-function verdict(problems: readonly Problem[]): string {
-  const counts = severities.flatMap((severity) => {
-    const { length } = problems.filter((problem) => problem.severity === severity);
-    return length === 0 ? [] : `${length} ${severity}${length === 1 ? "" : "s"}`;
-  });
-  const state = hasFailure(problems) ? "NOT healthy" : "healthy";
-  return `The data layer is ${state}${counts.length > 0 ? `: ${counts.join(", ")}` : ""}.`;
+const verdicts = {
+  unhealthy: { sentence: "The data layer is NOT healthy", colour: "red" },
+  "in progress": { sentence: "The data layer is still working, and no action is needed", colour: "blue" },
+  healthy: { sentence: "The data layer is healthy", colour: "green" },
+} as const;
+
+function verdictOf(problems: readonly Problem[]): keyof typeof verdicts {
+  if (hasFailure(problems)) return "unhealthy";
+  return exitCodeOf(problems) === 0 ? "healthy" : "in progress";
+}
+
+function count(problems: readonly Problem[], level: Level): string[] {
+  const { length } = problems.filter(({ severity }) => severity === level);
+  return length === 0 ? [] : [`${length} ${level}${length === 1 || level === "in progress" ? "" : "s"}`];
+}
+
+/** The most urgent level comes first, and within a level the problems that explain others. */
+function ordered(problems: readonly Problem[]): Problem[] {
+  const rank = ({ severity, code }: Problem) =>
+    2 * levels.indexOf(severity) + (problemKinds[code].explainsOthers ? 0 : 1);
+  return problems.toSorted((one, other) => rank(one) - rank(other));
 }
 
 /**
@@ -36,15 +52,28 @@ function verdict(problems: readonly Problem[]): string {
  * @returns text that is already escaped for printing
  */
 export function summary(problems: readonly Problem[], columns?: number): string {
-  const paint = (colour: "red" | "yellow" | "cyan" | "green", text: string) =>
+  const paint = (colour: "red" | "blue" | "yellow" | "cyan" | "green", text: string) =>
     columns === undefined ? text : styleText(["bold", colour], text);
-  const blocks = severities
-    .flatMap((severity) => problems.filter((problem) => problem.severity === severity))
-    .flatMap(({ severity, headline, details, link }) => [
-      paint(looks[severity].colour, looks[severity].label.padEnd(indent.length) + displayed(headline)),
-      ...details.flatMap((detail) => linesOf(detail, columns)).map((line) => indent + line),
-      `${indent}Runbook: ${displayed(link)}`,
-      "",
-    ]);
-  return ["", ...blocks, paint(hasFailure(problems) ? "red" : "green", verdict(problems))].join("\n");
+  const blocks = ordered(problems).flatMap(({ severity, headline, details, link }) => [
+    paint(looks[severity].colour, `${looks[severity].label}  `.padEnd(indent.length) + displayed(headline)),
+    ...details.flatMap((detail) => linesOf(detail, columns)).map((line) => indent + line),
+    `${indent}Runbook: ${displayed(link)}`,
+    "",
+  ]);
+  const { sentence, colour } = verdicts[verdictOf(problems)];
+  const counts = levels.flatMap((level) => count(problems, level)).join(", ");
+  return ["", ...blocks, paint(colour, `${sentence}${counts && `: ${counts}`}.`)].join("\n");
+}
+
+/** What `--json` prints. docs/on-call.md describes the fields, which scripts rely on. */
+export function jsonSummary(problems: readonly Problem[]): string {
+  const listed = ordered(problems).map(({ code, severity, headline, details, link }) => ({
+    code,
+    level: severity,
+    headline: displayed(headline),
+    message: details.map((detail) => displayed(typeof detail === "string" ? detail : detail.command)).join("\n"),
+    commands: details.flatMap((detail) => (typeof detail === "string" ? [] : displayed(detail.command))),
+    runbook: displayed(link),
+  }));
+  return JSON.stringify({ verdict: verdictOf(problems), problems: listed }, undefined, 2);
 }

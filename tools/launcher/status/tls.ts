@@ -8,7 +8,6 @@ import { pulumiHint, startHint, type Target } from "../pulumi/target.ts";
 import type { Served } from "./certificates.ts";
 import { clearTextClients } from "./clear-text.ts";
 import { check, failure, joined, reported, row, type Report } from "./report.ts";
-import { runbook } from "./runbook.ts";
 
 interface Verified {
   readonly kubectl: Kubectl;
@@ -44,10 +43,7 @@ async function stepReport(target: Target, api: ClusterApi, mode: TlsRecord["mode
       "The layer is only partly deployed. If no update is running, finish it with:",
       { command: update },
     ];
-    return reported(
-      row("tls", "changing", "the first update has not ended"),
-      failure("The first update is unfinished", details, runbook.update),
-    );
+    return reported(row("tls", "changing", "the first update has not ended"), failure("update-unfinished", details));
   }
   const setBack = pulumiHint(target, "config", "set", "--path", settingAt("tls.mode"), mode);
   const details = [
@@ -58,10 +54,7 @@ async function stepReport(target: Target, api: ClusterApi, mode: TlsRecord["mode
     "To take it back, run:",
     { command: `${setBack} && ${update}` },
   ];
-  return reported(
-    row("tls", "changing", `from ${mode} to ${first.mode}`),
-    failure("A step of tls.mode is unfinished", details, runbook.tlsStep),
-  );
+  return reported(row("tls", "changing", `from ${mode} to ${first.mode}`), failure("tls-step-unfinished", details));
 }
 
 /** The reason why a pod's certificate is refused is a problem of its store. */
@@ -72,13 +65,13 @@ function certificatesReport(served: readonly Served[], time: number, mode: strin
     const text = "no server has shown a certificate";
     return reported(
       row("tls", "unknown", text),
-      failure("Certificates could not be checked", [`tls.mode is ${mode}, but ${text}.`], runbook.certificates),
+      failure("certificates-unknown", [`tls.mode is ${mode}, but ${text}.`]),
     );
   }
   const needRenewal = (state: string, headline: string, text: string) =>
     reported(
       row("tls", state, text),
-      failure(headline, [`TLS: ${text}. Renew them with:`, { command: update }], runbook.certificates),
+      failure("certificate-expires", [`TLS: ${text}. Renew them with:`, { command: update }], headline),
     );
   const end = Math.min(...ends);
   const until = `the servers' certificates are valid until ${new Date(end).toISOString()}`;

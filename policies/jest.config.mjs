@@ -10,6 +10,7 @@ export default {
   moduleNameMapper: { "^@npmcli/arborist$|/typescript-shim$": "<rootDir>/../tests/unused-by-pulumi.ts" },
   testMatch: ["<rootDir>/tests/*.test.ts"],
   globalSetup: "<rootDir>/tests/build.mjs",
+  setupFilesAfterEnv: ["<rootDir>/../tests/forbid-stack-files.ts"],
   // Some tests compute for a minute on a quiet machine, and `npm test` gives them what others leave of a busy one.
   testTimeout: 600_000,
   modulePathIgnorePatterns: ["<rootDir>/bin/"],

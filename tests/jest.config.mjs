@@ -14,6 +14,8 @@ export default {
   testTimeout: 300_000,
   // By default, jest would run one file at a time on two cores.
   maxWorkers: "100%",
+  globalSetup: "<rootDir>/tests/use-stack-copies.mjs",
+  setupFilesAfterEnv: ["<rootDir>/tests/forbid-stack-files.ts"],
   globalTeardown: "<rootDir>/tests/end-of-jest.mjs",
   modulePathIgnorePatterns: ["<rootDir>/.state/", "<rootDir>/dist/"],
 };

@@ -174,7 +174,7 @@ async function startedEnvironment(target: Target): Promise<Environment> {
   const environment = await prepare(target, report, { tests: true });
   const { stateDir, configFile } = environment;
   const pulumi = { command: "pulumi", env: pulumiEnvironment(environment) };
-  const session: Session = { cluster, checkout, stateDir, configFile, pulumi, emptyAt: 0 };
+  const session: Session = { cluster, checkout, projectDirectory: checkout, stateDir, configFile, pulumi, emptyAt: 0 };
   const file = join(stateDir, "session.json");
   writeFileSync(file, JSON.stringify(session), { mode: 0o600 });
   process.env[sessionVariable] = file;

@@ -8,7 +8,7 @@ import { chooseNodes, nodesOf } from "../../tools/launcher/pulumi/nodes.ts";
 import { mandatoryPolicies } from "../../tools/launcher/pulumi/policy-pack.ts";
 import { stateDirectory } from "../../tools/launcher/pulumi/target.ts";
 import type { ScreenReporter } from "../../tools/launcher/terminal/report.ts";
-import { checkout } from "../../tools/launcher/versions.ts";
+import { checkout, projectDirectory } from "../../tools/launcher/versions.ts";
 import { type ClusterOptions, stop } from "../../tools/local/index.ts";
 import { clusterId, readSpec } from "../../tools/local/node/spec.ts";
 import { platformProblem } from "../../tools/local/preflight.ts";
@@ -81,7 +81,7 @@ async function configure(
   const newest = wantsNewest ? await importNewestOperators(environment.stateDir, report) : undefined;
   const values = { ...suite.settings, ...newest };
   if (Object.keys(values).length === 0) return passed;
-  const options = { cwd: checkout, env: plainEnvironment(environment), log };
+  const options = { cwd: projectDirectory, env: plainEnvironment(environment), log };
   return verdict((await run("pulumi", setAll(values), options)) === 0, log);
 }
 

@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { type Environment, pulumiEnvironment } from "../../tools/launcher/pulumi/environment.ts";
 import { liveLocks } from "../../tools/launcher/pulumi/locks.ts";
 import { project } from "../../tools/launcher/pulumi/stack-files.ts";
-import { checkout } from "../../tools/launcher/versions.ts";
+import { checkout, projectDirectory } from "../../tools/launcher/versions.ts";
 import { type Session, sessionVariable } from "../e2e/support/session.ts";
 import { policyTests } from "../suites.ts";
 import { runJest } from "./jest.ts";
@@ -33,6 +33,7 @@ export function writeSession(environment: Environment): void {
   const session: Session = {
     cluster: { kubectl: "kubectl", ...cluster },
     checkout,
+    projectDirectory,
     stateDir,
     configFile,
     emptyAt,
@@ -54,7 +55,12 @@ export function pulumiStep(
     name,
     run: async (log) => {
       await removeStaleLocks(environment);
-      const options = { cwd: checkout, env: plainEnvironment(environment), log, cleansUp: args[0] === "destroy" };
+      const options = {
+        cwd: projectDirectory,
+        env: plainEnvironment(environment),
+        log,
+        cleansUp: args[0] === "destroy",
+      };
       const unattended = ["--yes", "--skip-preview", "--suppress-outputs", "--non-interactive", "--color=never"];
       return verdict((await run("pulumi", [...args, ...unattended], options)) === 0, log);
     },

@@ -14,9 +14,11 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { isPulumiFile, restoreShippedFiles } from "./stack-copies.ts";
 
 const project = path.resolve(__dirname, "../..");
 const excluded = ["node_modules", "tests", ".git", ".state", "docs"];
+const isTeamsFile = (file: string) => path.dirname(file) === project && isPulumiFile(path.basename(file));
 
 export class ProjectCopy {
   /** Has the copy, and what its commands use in place of the user's files. */
@@ -26,8 +28,9 @@ export class ProjectCopy {
   constructor() {
     cpSync(project, this.#copy, {
       recursive: true,
-      filter: (file) => file === project || !excluded.includes(path.basename(file)),
+      filter: (file) => file === project || !(excluded.includes(path.basename(file)) || isTeamsFile(file)),
     });
+    restoreShippedFiles(this.#copy);
     symlinkSync(path.join(project, "node_modules"), path.join(this.#copy, "node_modules"));
   }
 
@@ -71,6 +74,7 @@ export class ProjectCopy {
   run(command: string, args: readonly string[] = [], variables: Readonly<Record<string, string>> = {}) {
     const env = {
       ...process.env,
+      BANA_TEST_STACKS: "",
       XDG_CACHE_HOME: path.join(this.folder, "cache"),
       KUBECONFIG: path.join(this.folder, "kubeconfig"),
       PATH: [path.join(this.folder, "bin"), process.env["PATH"]].join(path.delimiter),

@@ -22,6 +22,9 @@ if (!isInstalled()) {
   if (command === "start" && !announceFirstStart(args)) process.exit(1);
   await install();
 }
+// The tests use their own copies of the stack files, unless they are asked to test a cluster of the user's.
+if (process.argv[2] === "test" && !process.argv.some((word) => /^--context(=|$)/.test(word)))
+  process.env.BANA_TEST_STACKS = "1";
 // Nothing is written outside of the checkout and the cache: kubectl would keep its copies of the API in ~/.kube.
 await runMain(node, path.join(checkout, "tools", "launcher", "main.ts"), {
   KUBECACHEDIR: path.join(checkout, ".state", "kubectl"),

@@ -11,8 +11,15 @@ export const isPackage = path.extname(import.meta.filename) === ".js";
 /** Folder of the state and of the user's files: the checkout, or where the package's command is called. */
 export const folder = isPackage ? process.cwd() : checkout;
 
+/**
+ * Folder of our Pulumi.yaml and stack files. The tests have their own copies, because a team edits the originals and its pipeline
+ * runs the tests before each update.
+ */
+export const settingsFolder =
+  !isPackage && process.env["BANA_TEST_STACKS"] ? path.join(checkout, "tests", "stacks") : checkout;
+
 /** Directory of the Pulumi project. A package has it beside its states, because nothing is written into node_modules. */
-export const projectDirectory = isPackage ? path.join(folder, ".state") : checkout;
+export const projectDirectory = isPackage ? path.join(folder, ".state") : settingsFolder;
 
 const manifest = JSON.parse(readFileSync(path.join(checkout, "package.json"), "utf8")) as Readonly<
   Record<"dependencies" | "devDependencies", Readonly<Record<string, string>> | undefined>

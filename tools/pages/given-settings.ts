@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
 
@@ -12,23 +12,10 @@ const flat = (values: Values, above = ""): [string, unknown][] =>
     isSection(value) ? flat(value, `${above}${name}.`) : [[`${above}${name}`, value]],
   );
 
-const checkout = path.join(import.meta.dirname, "..", "..");
-
-export const copyOfStack = (stack: string): string => path.join(checkout, "tests", "stacks", `Pulumi.${stack}.yaml`);
-
-/**
- * The file with a stack's settings as this project ships them. Users edit the stack files, and their pipelines run the tests before each
- * update. Once Pulumi has recorded a stack's encryption in a file, the tests and pages therefore use a copy of the original.
- */
-export function shippedStackFile(stack: string): string {
-  const file = path.join(checkout, `Pulumi.${stack}.yaml`);
-  const isUsers = !existsSync(file) || /^(# )?(encryptionsalt|secretsprovider):/m.test(readFileSync(file, "utf8"));
-  return isUsers && existsSync(copyOfStack(stack)) ? copyOfStack(stack) : file;
-}
-
-/** The sections of settings in the file of a stack in this repository. */
+/** The sections of a stack's settings as we ship them. They come from the tests' copy, because a team edits the original. */
 export function stackSettings(stack: string): Values {
-  const { config } = parse(readFileSync(shippedStackFile(stack), "utf8")) as { readonly config: Values };
+  const file = path.join(import.meta.dirname, "..", "..", "tests", "stacks", `Pulumi.${stack}.yaml`);
+  const { config } = parse(readFileSync(file, "utf8")) as { readonly config: Values };
   return Object.fromEntries(
     Object.entries(config).map(([key, value]) => [key.replace(/^bana-data-layer:/, ""), value]),
   );

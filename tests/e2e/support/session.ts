@@ -3,8 +3,10 @@ import { readFileSync } from "node:fs";
 /** The running cluster that the test runner provides to the end-to-end tests, and how to run Pulumi on it. */
 export interface Session {
   readonly cluster: { readonly kubeconfig: string; readonly context: string; readonly kubectl: string };
-  /** The program's checkout, the working directory of Pulumi. */
+  /** The program's checkout. */
   readonly checkout: string;
+  /** The working directory of Pulumi, with Pulumi.yaml. */
+  readonly projectDirectory: string;
   /** When the cluster was ready and still empty, in milliseconds since 1970. */
   readonly emptyAt: number;
   /** State directory of the cluster and the stack. */

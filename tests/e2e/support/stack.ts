@@ -35,12 +35,12 @@ export interface PulumiCommand {
 
 /** The command line that runs Pulumi on the stack. `configFile` replaces the session's configuration. */
 export function pulumiCommand(args: readonly string[], configFile?: string): PulumiCommand {
-  const { pulumi, checkout } = session();
+  const { pulumi, projectDirectory } = session();
   const chosen = configFile === undefined ? {} : { PULUMI_OPTION_CONFIG_FILE: configFile };
   return {
     command: pulumi.command,
     args: [...args, "--non-interactive", "--color=never"],
-    options: { cwd: checkout, env: { ...pulumi.env, ...chosen } },
+    options: { cwd: projectDirectory, env: { ...pulumi.env, ...chosen } },
   };
 }
 

@@ -2,6 +2,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, 
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { attempt, failure, type Result, succeed } from "../../support/command.ts";
+import { restoreShippedFiles } from "../../support/stack-copies.ts";
 import { session } from "./session.ts";
 
 /**
@@ -22,7 +23,7 @@ export class User {
     cpSync(join(stateDir, "pulumi/home/plugins"), join(this.#home, "pulumi/plugins"), { recursive: true });
   }
 
-  /** Puts the project's files into the folder, with changes that are not committed. */
+  /** Puts the project's files into the folder, with changes that are not committed, and with the stack files that we ship. */
   async checkOut(): Promise<void> {
     const { checkout } = session();
     const files = await succeed("git", ["ls-files", "-z", "--cached", "--others", "--exclude-standard"], {
@@ -31,6 +32,7 @@ export class User {
     for (const file of files.split("\0").filter((file) => file !== "" && existsSync(join(checkout, file)))) {
       cpSync(join(checkout, file), join(this.folder, file));
     }
+    restoreShippedFiles(this.folder);
   }
 
   /** A checkout as after `npm ci`, without its minute. A link for each package: npm would empty a linked folder. */

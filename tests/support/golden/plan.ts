@@ -6,8 +6,8 @@ import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
 import { readStackFile } from "../../../tools/launcher/pulumi/stack-files.ts";
 import { type Plan, record, unchecked } from "../../../tools/launcher/render/record.ts";
 import { asConfiguration, givenSettings, withoutEncrypted } from "../../../tools/launcher/render/settings.ts";
-import { shippedStackFile } from "../../../tools/pages/given-settings.ts";
 import { clusterWith } from "../mock-cluster.ts";
+import { stackCopies } from "../stack-copies.ts";
 
 export type { Plan, Planned } from "../../../tools/launcher/render/record.ts";
 
@@ -25,7 +25,7 @@ function completed(key: string, value: unknown): unknown {
 
 /** All configuration of a stack, as Pulumi hands it to the program: structured values as JSON. */
 export function configurationOf(stack: string): Record<string, string> {
-  const file = readStackFile(stack, [path.dirname(shippedStackFile(stack))]);
+  const file = readStackFile(stack, [stackCopies]);
   const sections = Object.entries(withoutEncrypted(givenSettings(file), () => undefined));
   return asConfiguration(Object.fromEntries(sections.map(([key, value]) => [key, completed(key, value)])));
 }

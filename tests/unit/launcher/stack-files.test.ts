@@ -12,6 +12,7 @@ import {
 } from "../../../tools/launcher/pulumi/stack-files.ts";
 import { pulumiScalars } from "../../../tools/launcher/render/scalars.ts";
 import { checkout } from "../../../tools/launcher/versions.ts";
+import { stackCopies } from "../../support/stack-copies.ts";
 
 let directory: string;
 
@@ -66,7 +67,7 @@ test("the CI workflow leaves out the stacks of the embedded cluster", () => {
   const list = (cwd: string) =>
     JSON.parse(execFileSync(path.join(checkout, ".github", "stacks.sh"), { cwd, encoding: "utf8" })) as string[];
   expect(list(directory)).toEqual(["production"]);
-  expect(list(checkout)).toEqual(stacks().filter((stack) => !isForEmbeddedCluster(readStackFile(stack))));
+  expect(list(stackCopies)).toEqual(stacks().filter((stack) => !isForEmbeddedCluster(readStackFile(stack))));
 });
 
 test("a stack file can be read as Pulumi reads it, and an error names the file", () => {

@@ -8,7 +8,7 @@ import path from "node:path";
 import { parse, type ScalarTag, stringify } from "yaml";
 import { applyMergePatch, type Mapping } from "../../../components/settings/merge-patch.ts";
 import { UsageError } from "../terminal/usage-error.ts";
-import { checkout, folder, projectDirectory } from "../versions.ts";
+import { checkout, folder, isPackage, projectDirectory, settingsFolder } from "../versions.ts";
 
 /** Registry of the images that exist only on the embedded cluster. The CI workflow has the same rule: `.github/stacks.sh`. */
 const LOCAL_REGISTRY = "local.bana/";
@@ -20,7 +20,7 @@ export interface StackFile {
   readonly config?: Readonly<Record<string, Mapping | string | undefined>>;
 }
 
-export const projectFile = parse(readFileSync(path.join(checkout, "Pulumi.yaml"), "utf8")) as StackFile & {
+export const projectFile = parse(readFileSync(path.join(settingsFolder, "Pulumi.yaml"), "utf8")) as StackFile & {
   readonly name: string;
   readonly stackConfigDir?: string;
 };
@@ -34,7 +34,7 @@ export async function createProject(): Promise<void> {
 }
 
 /** The folders that stack files are in. A file adds to those of the same name in the folders before. */
-const stackFolders: readonly string[] = [...new Set([checkout, folder])];
+const stackFolders: readonly string[] = isPackage ? [settingsFolder, folder] : [settingsFolder];
 
 /** The stacks that have a configuration file, by name. */
 export function stacks(folders = stackFolders): string[] {

@@ -13,7 +13,8 @@ const filesIn = (folder: string) =>
     .map((file) => path.join(folder, file));
 
 const pages = [
-  ...["README.md", "CONTRIBUTING.md", "tools/local/README.md", "tools/plugins/README.md", "policies/README.md"],
+  ...["README.md", "CHANGELOG.md", "SECURITY.md", "CONTRIBUTING.md"],
+  ...["tools/local/README.md", "tools/plugins/README.md", "policies/README.md"],
   ...filesIn("docs").filter((file) => file.endsWith(".md")),
 ];
 

@@ -10,6 +10,11 @@ import { PlanCheck } from "./preflight/plan-check.ts";
 import type { DataLayerArgs } from "./prepare.ts";
 import { courseOfUpdate } from "./kubernetes/update/course.ts";
 
+/** The options of a part of the layer that must wait for these other parts. */
+export type After = (...parts: pulumi.Resource[]) => pulumi.ComponentResourceOptions;
+
+type StateId = ReturnType<Ownership["createProvider"]>["state"];
+
 /** The engines that have a layer. With Pulumi's Automation API, one process runs several programs. */
 const engines = new WeakSet<object>();
 
@@ -50,10 +55,14 @@ export class LayerChecks {
     }
   }
 
-  /** Registers the provider. Returns the options of the layer's parts, and `run`, to call when all of them are made. */
-  connect(parent: pulumi.Resource) {
-    const { settings, cluster, observed = {}, placement, lostKafkaPods, tls } = this.#args;
-    const { provider, state } = this.#ownership.connect(parent, this.#args);
+  /** Creates the layer's Kubernetes provider, and the resource that holds the ID of its state. */
+  createProvider(parent: pulumi.Resource) {
+    return this.#ownership.createProvider(parent, this.#args);
+  }
+
+  /** Makes the options of the layer's parts. A part is applied once the checks have passed and the given parts are ready. */
+  partOptions(parent: pulumi.Resource, provider: pulumi.ProviderResource): After {
+    const { settings, observed = {}, placement, lostKafkaPods, tls } = this.#args;
     const course = courseOfUpdate(settings, this.api, observed, {
       mustRestart: tls?.renewal === "invalid",
       advice: tls?.advice,
@@ -61,17 +70,13 @@ export class LayerChecks {
     const transformations = [placementRules(placement), skipWaitForKafka(lostKafkaPods), ...course];
     const passed = Promise.all([this.#plan.passed, this.#ownership.checked]);
     // Each part waits itself: with given namespaces, it may depend on no object.
-    const after = (...parts: pulumi.Resource[]) => ({
-      parent,
-      providers: [provider],
-      transformations,
-      dependsOn: passed.then(() => parts),
-    });
-    const run = (namespaces: pulumi.Resource) => {
-      const { beforeMark, lastSteps } = this.#ownership;
-      new OwnershipMark("data-layer-mark", { state, lastSteps }, after(namespaces, ...beforeMark));
-      this.#plan.run(cluster, settings);
-    };
-    return { after, run };
+    return (...parts) => ({ parent, providers: [provider], transformations, dependsOn: passed.then(() => parts) });
+  }
+
+  /** Declares the mark that names the state as the cluster's owner, and starts the checks. Call it after all parts are declared. */
+  start(state: StateId, namespaces: pulumi.Resource, after: After): void {
+    const { beforeMark, lastSteps } = this.#ownership;
+    new OwnershipMark("data-layer-mark", { state, lastSteps }, after(namespaces, ...beforeMark));
+    this.#plan.run(this.#args.cluster, this.#args.settings);
   }
 }

@@ -90,7 +90,7 @@ export class Ownership {
    * Registers the Kubernetes provider and the ID of the state. A refused update must not save its route in the provider, where
    * a later `refresh` or `destroy` would follow it to the wrong cluster.
    */
-  connect(parent: pulumi.Resource, route: ProviderRoute) {
+  createProvider(parent: pulumi.Resource, route: ProviderRoute) {
     const beforeCreate = [this.#beforeFirstUpdate];
     if (this.#args.found.owner && !this.#mayTakeOver) {
       // Only the state with the mark's ID may go on, so the ID can be checked first.

@@ -43,7 +43,7 @@ export class WholeDatabase {
       logging_collector: "on",
     }).flatMap(([name, value]) => ["-c", `${name}=${value}`]);
     for (const folder of ["debezium/capture", "postgresql/reconcile", "search/database"])
-      cpSync(path.resolve(import.meta.dirname, "../../../components", folder), path.join(scripts, folder), {
+      cpSync(path.resolve(import.meta.dirname, "../../../components/stores", folder), path.join(scripts, folder), {
         recursive: true,
       });
     for (const role of ["cdc", "search"])

@@ -18,7 +18,7 @@ cpSync(path.join(components, "statefulset"), scripts, { recursive: true });
 /** Of both implementations. */
 export const sharedFiles = ["ownership.sql", "primary-problems.sql"];
 for (const file of sharedFiles) cpSync(path.join(components, file), path.join(scripts, file));
-cpSync(path.join(components, "../store"), scripts, { recursive: true });
+cpSync(path.join(components, "../common"), scripts, { recursive: true });
 // The server's user reads them.
 chmodSync(scripts, 0o755);
 export const removeScripts = (): void => rmSync(scripts, { recursive: true });

@@ -18,6 +18,7 @@ const both = (...prints: readonly RegExp[]) => ({ Staging: prints, Production: p
 const nothing = /^$/;
 const ownTest = { runBy: "support/runbook.ts" };
 const atRequired = { runBy: "support/tls/required.ts" };
+const atTheLimit = { runBy: "../integration/scripts/postgresql-wraparound.test.ts" };
 const noStrimzi = "the embedded cluster has no Strimzi, unless it is given its images";
 
 /** The blocks of each section, in the page's order. */
@@ -35,6 +36,13 @@ export const runbookBlocks: Readonly<Record<string, readonly Block[]>> = {
     { notRun: noStrimzi },
   ],
   "PostgreSQL is down": [{ prints: { Staging: [/LOG: /], Production: [/Cluster in healthy state/] } }],
+  "Transaction IDs run out": [
+    { prints: both(/nx_seller_core +\| +\d+ \| +\d+$/m, /slot +\| nx_debezium /) },
+    atTheLimit,
+    atTheLimit,
+    atTheLimit,
+  ],
+  "A query needs too much": [{ prints: both(nothing) }],
   "PostgreSQL keeps WAL": [{ prints: both(/nx_debezium +\| t +\| \d+ \w+ +\| \d+ MB/) }],
   "Too many connections": [{ prints: both(/^cl_waiting\|0$/m, /\d+ addr\|/) }, ownTest, ownTest],
   "Redis refuses writes": [{ prints: both(/^pod\/nx-redis-0$/m, /^role:master/m, /^aof_last_write_status:ok/m) }],

@@ -71,7 +71,7 @@ export const localSuites: readonly Suite[] = [
     name: "local-search",
     minutes: 17,
     stack: "local",
-    files: ["search", "monitoring", "runbook"],
+    files: ["search", "status", "monitoring", "runbook"],
     covers: [
       "components/stores/search",
       "components/layer/monitoring",

@@ -8,7 +8,7 @@ import { session } from "./session.ts";
 import { pulumiCommand } from "./stack.ts";
 
 /** Newest first. A clone needs their history: `git fetch --unshallow`. */
-const releases = ["0192adae", "6c663992", "761942e8", "40dec98", "13e2e95", "f1e2291"] as const;
+const releases = ["b6976ecb", "0192adae", "6c663992", "761942e8", "40dec98", "13e2e95", "f1e2291"] as const;
 
 /** The release that an upgrade starts from: the newest, or that of `BANA_UPGRADE_FROM`, back to `oldest`. */
 export function upgradeFrom(oldest: (typeof releases)[number]): string {

@@ -110,6 +110,8 @@ jobs:
     steps: &update
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
+          # stack.sh needs the history to refuse a repeated old run, and cannot fetch it without credentials.
+          fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/prepare
         with:

@@ -18,6 +18,7 @@ export const slowFiles = [
   "tests/unit/launcher/bootstrap",
   "tests/unit/launcher/layers",
   "tests/unit/launcher/render/command",
+  "tests/unit/old-run",
   "tests/unit/pages/settings-type",
   "tests/unit/pipelines",
   "tests/unit/program/kubernetes/cluster-access",

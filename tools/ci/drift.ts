@@ -2,27 +2,12 @@
  * `stack.sh drift`: compares the cluster with the stack's state, as `npm run status` does. It does not run the program,
  * because the checkout may have commits that nobody has approved for this stack yet.
  */
-import { execFileSync } from "node:child_process";
 import { openClusterApi } from "../../components/kubernetes/client/api.ts";
 import { shellWord } from "../../components/settings/shell-word.ts";
 import { driftLines, findDrift } from "../launcher/drift/drift.ts";
 import type { ExportedState } from "../launcher/drift/exported-state.ts";
 import { print, printError } from "../launcher/terminal/print.ts";
-
-/** An entry of `pulumi stack history`, which begins with the newest. */
-interface Operation {
-  readonly kind: string;
-  readonly result?: string;
-  readonly endTime?: string;
-  readonly environment?: Readonly<Record<string, string>> | null;
-}
-
-function read(stack: string, ...args: string[]): unknown {
-  const words = ["stack", ...args, "--stack", stack, "--non-interactive"];
-  return JSON.parse(
-    execFileSync("pulumi", words, { encoding: "utf8", maxBuffer: Infinity, stdio: ["ignore", "pipe", "inherit"] }),
-  );
-}
+import { read, readHistory, type Operation } from "./pulumi-stack.ts";
 
 /** On GitHub, this job cannot wait for updates: in their concurrency group, it would cancel an update that is queued. */
 const overlapsThisJob = ({ result, endTime = "" }: Operation): boolean =>
@@ -59,7 +44,7 @@ async function main(stack: string): Promise<number> {
     return 0;
   }
   print(lines.join("\n"));
-  const history = read(stack, "history", "--json", "--page-size=100") as readonly Operation[];
+  const history = readHistory(stack);
   if (history[0]?.kind === "update" && overlapsThisJob(history[0])) {
     print(
       "An update ran during this check and may have caused these differences. The next check will report those that remain.",

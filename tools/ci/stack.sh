@@ -1,5 +1,5 @@
 #!/bin/sh
-# What the pipelines of GitLab and GitHub run. Needs Pulumi, the variables of docs/ci.md, and before it
+# What the pipelines of GitLab and GitHub run. Needs Pulumi, git, the variables of docs/ci.md, and before it
 # `npm ci` and `npm run build --workspace policies`.
 set -eu
 
@@ -9,7 +9,8 @@ Usage: tools/ci/stack.sh preview|up|drift STACK
 
   preview  previews the stack with the mandatory policy pack, and writes into reports/:
            preview.txt (Pulumi's output), changes.json (its counts) and code-quality.json (the pack's findings)
-  up       previews the stack in the same way, and updates it if that passes
+  up       previews the stack in the same way, and updates it if that passes; refuses a commit that is an ancestor
+           of the last update's commit
   drift    names the objects that differ from the stack's last update, and fails if there are any
 END
 }
@@ -58,7 +59,10 @@ preview() {
 # shellcheck disable=SC2086
 case $command in
   preview) preview "$@" ;;
-  # Never with --skip-preview: during an update, stack policies run only when the resources exist.
-  up) pulumi up --yes "$@" $pack ;;
+  up)
+    node tools/ci/refuse-old-run.ts "$stack"
+    # Never with --skip-preview: during an update, stack policies run only when the resources exist.
+    pulumi up --yes "$@" $pack
+    ;;
   drift) node tools/ci/drift.ts "$stack" ;;
 esac

@@ -57,7 +57,7 @@ const addressOf = (namespace: string, service: string, port: number): Promise<st
 beforeAll(async () => {
   for (const [path, value] of Object.entries(settings)) await configure(path, value);
   await pulumi("up", "--yes", "--skip-preview", "--suppress-outputs");
-  // The update does not wait for PostgreSQL's watchdog.
+  // The update waits for only one pod of PostgreSQL's watchdog.
   await kubectl([
     "wait",
     "--for=condition=Available",

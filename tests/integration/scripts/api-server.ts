@@ -5,7 +5,7 @@ import type { Server } from "node:https";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { selfSignedCertificate } from "../../../components/layer/tls/certificate.ts";
+import { selfSignedCertificate, type KeyPair } from "../../../components/layer/tls/certificate.ts";
 
 /** A request to the API server, without its headers. */
 export interface ApiRequest {
@@ -17,14 +17,27 @@ export interface ApiRequest {
 /** The answer: an object, or the HTTP status of an error. */
 export type Answer = object | number;
 
+/** Where the server listens, what it presents, and the CA bundle of the pod. All are PEM, except for the address. */
+export interface Identity extends KeyPair {
+  readonly host: string;
+  readonly bundle: string;
+}
+
+async function selfSigned(): Promise<Identity> {
+  const pair = await selfSignedCertificate({ commonName: "api-server", usages: ["server"], altNames: ["127.0.0.1"] });
+  return { ...pair, host: "127.0.0.1", bundle: pair.certificate };
+}
+
 /** An API server on this machine, and the account of a pod that calls it. */
 export class ApiServer {
   /** Folder with the files that Kubernetes mounts into the pod. */
   readonly account = mkdtempSync(path.join(tmpdir(), "bana-account-"));
   readonly requests: ApiRequest[] = [];
   readonly #server: Server;
+  readonly #identity: Identity | undefined;
 
-  constructor(answer: (request: ApiRequest) => Answer) {
+  constructor(answer: (request: ApiRequest) => Answer, identity?: Identity) {
+    this.#identity = identity;
     writeFileSync(path.join(this.account, "token"), "token-of-the-pod");
     this.#server = createServer((incoming, response) => {
       const parts: Buffer[] = [];
@@ -47,13 +60,14 @@ export class ApiServer {
 
   /** Starts it. Returns the variables with which a pod finds it. */
   async start(): Promise<NodeJS.ProcessEnv> {
-    const pair = await selfSignedCertificate({ commonName: "api-server", usages: ["server"], altNames: ["127.0.0.1"] });
-    writeFileSync(path.join(this.account, "ca.crt"), pair.certificate);
-    this.#server.setSecureContext({ key: pair.key, cert: pair.certificate });
-    this.#server.listen(0, "127.0.0.1");
+    const { host, key, certificate, bundle } = this.#identity ?? (await selfSigned());
+    writeFileSync(path.join(this.account, "ca.crt"), bundle);
+    // Node must present any certificate, so that the client is the one to judge it.
+    this.#server.setSecureContext({ key, cert: certificate, ciphers: "DEFAULT:@SECLEVEL=0" });
+    this.#server.listen(0, host);
     await once(this.#server, "listening");
     const { port } = this.#server.address() as AddressInfo;
-    return { KUBERNETES_SERVICE_HOST: "127.0.0.1", KUBERNETES_SERVICE_PORT: String(port) };
+    return { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: String(port) };
   }
 
   stop(): void {

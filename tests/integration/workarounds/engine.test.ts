@@ -1,33 +1,12 @@
 /** The workarounds on the real engine. When a test without a workaround fails, Pulumi may no longer need it. */
 import { beforeAll, expect, test } from "@jest/globals";
-import { execFile } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { promisify } from "node:util";
-import { cliDirectory } from "../launcher/cli-directory.ts";
+import { runAutomation } from "./run-automation.ts";
 
 let outcomes: Record<string, { output: string; error: string; hasData: boolean }>;
 
 // The first run may build Pulumi.
 beforeAll(async () => {
-  const home = mkdtempSync(path.join(tmpdir(), "workarounds-"));
-  try {
-    const env = {
-      PATH: await cliDirectory(),
-      PULUMI_HOME: home,
-      TMPDIR: home,
-      PULUMI_BACKEND_URL: `file://${home}`,
-      PULUMI_CONFIG_PASSPHRASE: "test",
-      PULUMI_SKIP_UPDATE_CHECK: "true",
-    };
-    const { stdout } = await promisify(execFile)(process.execPath, [path.join(import.meta.dirname, "automation.ts")], {
-      env,
-    });
-    outcomes = JSON.parse(stdout) as typeof outcomes;
-  } finally {
-    rmSync(home, { recursive: true });
-  }
+  outcomes = (await runAutomation("automation.ts")) as typeof outcomes;
 }, 3_600_000);
 
 test("a refused run of the Automation API deletes the stack's resources, unless a gate refuses it", () => {

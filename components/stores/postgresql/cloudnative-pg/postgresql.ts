@@ -147,7 +147,10 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     };
     const running = planned.filter(({ isStopped }) => !isStopped).map((plan) => make(plan, first));
     // Waits for no cluster: an update may be waiting for one whose primary hangs.
-    new Watchdog({ cluster: settings.active, image: sidecarImage, pool: pools.default, hasLayerCa: !!args.tls }, own);
+    const watchdog = new Watchdog(
+      { cluster: settings.active, image: sidecarImage, pool: pools.default, hasLayerCa: !!args.tls },
+      own,
+    );
     const declared = running.map(({ plan, cluster, ready }) => ({
       plan,
       database: databaseResource(plan, cluster, { ...own, dependsOn: [ready] }),
@@ -181,6 +184,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
 
     const activeDatabase = declared.filter(({ plan }) => plan.isActive).map((each) => each.database);
     this.primaryReady = this.#init(args, [...activeDatabase, ...moving]);
+    watchdog.checkAfter(this.primaryReady, args);
     this.connections = connectionsOf(settings, this.app, this.transport.ca);
     this.sharedVariables = {
       plain: {

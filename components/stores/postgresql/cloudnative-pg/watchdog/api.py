@@ -1,9 +1,11 @@
 """The watchdog's client of the API server."""
 
+import contextlib
 import http.client
 import json
 import os
 import pathlib
+import re
 import ssl
 from typing import Any
 
@@ -19,16 +21,39 @@ PODS = f"/api/v1/namespaces/{NAMESPACE}/pods"
 _server: http.client.HTTPSConnection | None = None
 
 
+def connect_trusting(authorities: list[str]) -> http.client.HTTPSConnection:
+    """Checks the certificate's chain and name, but is no stricter than kubectl. Ignores proxy variables, as the NetworkPolicy requires."""
+    # Not create_default_context: from Python 3.13 on, it rejects certificates without a key usage or without key identifiers.
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.load_verify_locations(cadata="\n".join(authorities))
+    # The cluster's CA may be an intermediate whose root is not in the bundle.
+    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
+    # The default level rejects RSA keys of 1024 bits.
+    context.set_ciphers("DEFAULT:@SECLEVEL=1")
+    host, port = os.environ["KUBERNETES_SERVICE_HOST"], int(os.environ["KUBERNETES_SERVICE_PORT"])
+    server = http.client.HTTPSConnection(host, port, timeout=5, context=context)
+    server.connect()
+    return server
+
+
+def connect() -> http.client.HTTPSConnection:
+    bundle = (ACCOUNT / "ca.crt").read_text(errors="replace")
+    authorities = re.findall("-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----", bundle, re.DOTALL)
+    try:
+        return connect_trusting(authorities)
+    except ssl.SSLCertVerificationError:
+        # While a CA is rotated, the bundle has two of the same name. Without key identifiers, OpenSSL tries only one of them.
+        for authority in authorities:
+            with contextlib.suppress(ssl.SSLCertVerificationError):
+                return connect_trusting([authority])
+        raise
+
+
 def call(method: str, path: str, body: Object | None = None) -> Object | None:
     """The API server's answer; None if the object is missing or fails a precondition. Keeps the connection until a call fails."""
     global _server
-    # Kubernetes renews both files of the account.
-    server = _server or http.client.HTTPSConnection(
-        os.environ["KUBERNETES_SERVICE_HOST"],
-        int(os.environ["KUBERNETES_SERVICE_PORT"]),
-        timeout=5,
-        context=ssl.create_default_context(cafile=ACCOUNT / "ca.crt"),
-    )
+    # Kubernetes renews both files of the account, so neither is kept.
+    server = _server or connect()
     _server = None
     headers = {"Authorization": "Bearer " + (ACCOUNT / "token").read_text(), "Content-Type": "application/json"}
     server.request(method, path, json.dumps(body) if body else None, headers)

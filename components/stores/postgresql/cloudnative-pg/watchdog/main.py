@@ -9,6 +9,8 @@ import io
 import json
 import os
 import signal
+import socket
+import socketserver
 import sys
 import threading
 import time
@@ -55,12 +57,24 @@ class Health(http.server.BaseHTTPRequestHandler):
         pass
 
 
+class ProbeServer(socketserver.TCPServer):
+    """Also listens on IPv6 if the node has it, because the kubelet probes the pod's first address."""
+
+    address_family = socket.AF_INET6 if socket.has_dualstack_ipv6() else socket.AF_INET
+    allow_reuse_address = True
+
+    def server_bind(self) -> None:
+        if self.address_family == socket.AF_INET6:
+            self.socket.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)
+        super().server_bind()
+
+
 def main() -> None:
     assert isinstance(sys.stdout, io.TextIOWrapper)
     sys.stdout.reconfigure(line_buffering=True)
     # Not sys.exit: Python ignores its exception if the signal arrives while a finalizer runs.
     signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
-    probes = http.server.HTTPServer(("", int(os.environ["PORT"])), Health)
+    probes = ProbeServer(("", int(os.environ["PORT"])), Health)
     threading.Thread(target=probes.serve_forever, daemon=True).start()
     # In its own thread, since change events must not depend on the API server, nor a failover on a primary that hangs.
     slots = threading.Thread(target=absent_replicas.run, args=[INTERVAL], daemon=True)

@@ -9,6 +9,8 @@ import { configFiles, restrictedPod, withFastEviction, type PodArgs } from "../.
 import { database, watchdog } from "../endpoints.ts";
 import { primaryHostOf } from "../names.ts";
 import { trustedCa } from "../../../../contract/tls.ts";
+import type { StoreContext } from "../../../common/context.ts";
+import { checkReadiness } from "./readiness.ts";
 
 const name = watchdog.pods["app.kubernetes.io/name"];
 const { namespace } = watchdog;
@@ -107,6 +109,9 @@ const pod = ({ cluster, image, pool, hasLayerCa }: WatchdogArgs, files: Readonly
 
 /** Deletes the pod of a primary that hangs or whose node is lost, and keeps change events flowing while a replica is away. */
 export class Watchdog extends pulumi.ComponentResource {
+  readonly #deployment: k8s.apps.v1.Deployment;
+  readonly #template: object;
+
   constructor(args: WatchdogArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:PostgresqlWatchdog", name, {}, opts);
     const own = { parent: this };
@@ -126,22 +131,30 @@ export class Watchdog extends pulumi.ComponentResource {
         own,
       ),
     ];
-    new k8s.apps.v1.Deployment(
+    const template = restrictedPod(pod(args, files));
+    this.#template = template;
+    this.#deployment = new k8s.apps.v1.Deployment(
       name,
       {
-        // Without backups a mirror may lack the image, and then all the rest must still be updated.
+        // The pods become ready only after PostgreSQL, and must not fail the update: see `checkAfter`.
         metadata: { ...metadata, annotations: { "pulumi.com/skipAwait": "true" } },
         spec: {
           // One of them may be lost with the primary.
           replicas: 2,
           strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } },
           selector: { matchLabels: watchdog.pods },
-          template: restrictedPod(pod(args, files)),
+          template,
         },
       },
       { ...own, dependsOn: needed },
     );
     disruptionBudget(metadata, watchdog, own);
     this.registerOutputs();
+  }
+
+  /** Warns if the watchdog does not work, although PostgreSQL accepts its logins once `primaryReady` exists. */
+  checkAfter(primaryReady: pulumi.Resource, { api, observed, settings }: StoreContext): void {
+    const podChecksum = checksum({ pod: JSON.stringify([this.#template, settings.pods]) });
+    checkReadiness({ api, observed, podChecksum }, { parent: this, dependsOn: [this.#deployment, primaryReady] });
   }
 }

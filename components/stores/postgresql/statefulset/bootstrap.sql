@@ -31,7 +31,6 @@ create extension if not exists pg_stat_statements schema public;
 create extension if not exists pgcrypto schema public;
 \ir ownership.sql
 
--- Debezium does not wait for the replica, so its events and its position can be ahead of this server.
-select $$select debezium.note_gap('the replica was promoted without the lost primary, whose last commits may have events')$$
- where :has_lost_commits and to_regproc('debezium.note_gap') is not null
-\gexec
+\if :has_lost_commits
+  \ir lost-commits.sql
+\endif

@@ -8,6 +8,10 @@
 # shellcheck disable=SC2034 # used by the scripts that source this file
 primary_files=${PGDATA%/*}/.primary
 
+# Exists from a promotion without the former primary until lost-commits.sql has told change data capture.
+# shellcheck disable=SC2034 # used by the scripts that source this file
+lost_commits=$PGDATA/lost_commits
+
 export LC_ALL=C
 export PGHOST=/var/run/postgresql PGUSER=postgres PGDATABASE=postgres PGCONNECT_TIMEOUT=5
 
@@ -26,9 +30,15 @@ fail() {
 # sql ARGUMENT...: those of psql; prints rows as lines, with `|` between columns. The application can leave objects in its database
 # that are called like PostgreSQL's own: only these must be found with the rights of a superuser, or of replication.
 sql() {
-  PGOPTIONS='-c search_path=pg_catalog,pg_temp' \
+  PGOPTIONS="-c search_path=pg_catalog,pg_temp ${session_options:-}" \
     psql --no-psqlrc --no-password --quiet --tuples-only --no-align --set=ON_ERROR_STOP=1 "$@"
 }
+
+# Like `sql`, but can write although somebody has made transactions read-only by default. Its errors are in English.
+writing_sql() (
+  session_options='-c default_transaction_read_only=off -c lc_messages=C'
+  sql "$@"
+)
 
 # Locks the volume for this container. Every PostgreSQL process inherits descriptor 9, so the lock is released only when
 # the last of them has exited. So a pod that was deleted by force does not share its files with its successor, and it is

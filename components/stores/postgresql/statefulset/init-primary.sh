@@ -44,10 +44,19 @@ else
 fi
 touch "$primary_files"
 log "applying roles, database, extensions and schemas"
-sql --set=has_lost_commits="$([ -e "$lost_commits" ] && echo true || echo false)" --file="$(dirname "$0")/bootstrap.sql" >&2 || {
-  stop_private_server
-  fail "the bootstrap SQL failed; see psql's message above"
-}
-rm -f "$lost_commits"
+has_lost_commits=$([ -e "$lost_commits" ] && echo true || echo false)
+code=0
+output=$(writing_sql --set=has_lost_commits="$has_lost_commits" --file="$(dirname "$0")/bootstrap.sql" 2>&1) || code=$?
+[ -z "$output" ] || printf '%s\n' "$output" >&2
 stop_private_server
-log "the primary is prepared"
+if [ "$code" -eq 0 ]; then
+  rm -f "$lost_commits"
+  log "the primary is prepared"
+elif printf '%s\n' "$output" | grep -Eq '^psql:[^ ]+ ERROR: +database is not accepting commands .*wraparound'; then
+  # The cure needs a running server, which also serves reads. These files make adopt-passwords.sh apply the passwords later.
+  for role in app superuser; do echo pending >"$PGHOST/applied-$role"; done
+  log "WARNING: the primary starts without that step, because PostgreSQL refuses writes to avoid a wraparound." \
+    'See docs/on-call.md, "Transaction IDs run out"'
+else
+  fail "the bootstrap SQL failed; see psql's message above"
+fi

@@ -56,6 +56,7 @@ const scripts = [
   "check.sh",
   "stop.sh",
   "bootstrap.sql",
+  "lost-commits.sql",
   "pg_hba.conf",
 ];
 

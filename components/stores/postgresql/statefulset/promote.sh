@@ -5,9 +5,6 @@
 PRIMARY_HOST=$FORMER_PRIMARY_HOST PRIMARY_PORT=$FORMER_PRIMARY_PORT
 . "$(dirname "$0")/prepare-replica.sh"
 
-# Exists from a promotion without the former primary until bootstrap.sql has told change data capture.
-lost_commits=$PGDATA/lost_commits
-
 # Call this before creating anything on a volume without a database.
 refuse_empty_volume() {
   write_password_file
@@ -84,6 +81,7 @@ promote() {
     catch_up
     refuse_slots_without_copy
   else
+    # shellcheck disable=SC2154 # set by common.sh
     touch "$lost_commits"
     start_private_server "$@" -c hot_standby=on -c primary_slot_name= -c primary_conninfo=
   fi

@@ -4,6 +4,7 @@ import { checksum, type Files } from "../../../kubernetes/objects/config-files.t
 const withoutRestart = [
   "adopt-passwords.sh",
   "unlogged.sql",
+  "lost-commits.sql",
   "alive.sh",
   "alive-replica.sh",
   "check.sh",

@@ -54,6 +54,10 @@ export const captureProblems = {
     headline: "A snapshot has not finished yet",
     link: "docs/on-call.md#change-events-are-incomplete",
   },
+  "snapshot-paused": {
+    headline: "A snapshot is paused",
+    link: "docs/on-call.md#change-events-are-incomplete",
+  },
   "snapshot-failed": {
     headline: "A snapshot has failed",
     link: "docs/on-call.md#change-events-are-incomplete",

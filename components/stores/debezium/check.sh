@@ -3,8 +3,9 @@
 set -eu
 . "$(dirname "$0")/health.sh"
 
-reason=$(disturbance)
-if [ -n "$reason" ] || stalled; then
-  report "$reason"
+found=$(disturbance)
+if [ -n "$found" ] || stalled; then
+  code=${found%% *}
+  printf 'failure: [%s] %s\n' "${code:-capture-delayed}" "$(report "$found")"
   exit 1
 fi

@@ -127,31 +127,31 @@ request() {
     "curl --silent --show-error --request $1 '$WORKER/connectors/$CONNECTOR/$2'"
 }
 
-# Prints on one line why the connector is not running. Prints nothing if it is running.
+# Prints on one line the problem's code, a space, and why the connector is not running. Prints nothing if it is running.
 disturbance() {
   if cut_off; then
-    echo "$cut_off. The worker restarts in a moment"
+    echo "capture-stopped $cut_off. The worker restarts in a moment"
     return
   fi
   status=$(get "/connectors/$CONNECTOR/status")
   case $status in
-    '') echo "the worker does not answer" ;;
+    '') echo "capture-stopped the worker does not answer" ;;
     *'"error_code":404'*)
       # A worker that is starting also answers 404, but with a different message.
       case $(get "/connectors/$CONNECTOR/config") in
         *"Connector $CONNECTOR not found"*)
-          echo "the connector is not registered. Register it:" \
+          echo "capture-stopped the connector is not registered. Register it:" \
             "kubectl delete job --namespace nx-search $CONNECTOR-init && pulumi up --refresh --run-program"
           ;;
-        *) echo "the worker is starting, and does not know the connector's state yet" ;;
+        *) echo "capture-stopped the worker is starting, and does not know the connector's state yet" ;;
       esac
       ;;
     *'"state":"FAILED"'*)
       error=$(exception "$status")
-      printf 'the connector failed: %s%s\n' "$(culprit "$error")" "$error"
+      printf 'connector-failed the connector failed: %s%s\n' "$(culprit "$error")" "$error"
       ;;
     *'"connector":{"state":"PAUSED"'* | *'"connector":{"state":"STOPPED"'*)
-      echo "the connector was paused or stopped. Resume it:" \
+      echo "capture-stopped the connector was paused or stopped. Resume it:" \
         "$(request PUT resume)"
       ;;
   esac
@@ -166,10 +166,11 @@ unexplained="the connector runs, and its log has no error. It waits while Postgr
  If they have none and it does not read a large table, restart it:\
  $(request POST 'restart?includeTasks=true')"
 
-# report REASON: prints one line with the reason, the number of restarts, and the time since the last progress.
+# report DISTURBANCE: prints one line with the reason, the number of restarts, and the time since the last progress.
 report() {
   seconds=$(silence)
-  reason=${1:-$(logged)}
+  reason=${1#* }
+  reason=${reason:-$(logged)}
   read -r count next 2>/dev/null <"$restarts" || count=0
   [ "$count" = 0 ] || again="; restarted $count times, again in $((next > $(date +%s) ? next - $(date +%s) : 0)) s"
   printf '%s%s; no change got through for %s s\n' \

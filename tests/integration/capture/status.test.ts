@@ -1,13 +1,15 @@
 /** What `npm run status` prints for the answers of a real database. */
 import { expect, test } from "@jest/globals";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { isProblemCode } from "../../../components/contract/problems/index.ts";
 import { databaseCheck } from "../../../components/stores/debezium/capture/pods.ts";
 import { problemFrom } from "../../../tools/launcher/status/messages.ts";
 import { summary } from "../../../tools/launcher/status/summary.ts";
+import { eventually } from "../../support/eventually.ts";
 import { capturedDatabase } from "./database.ts";
 
-const { database, migrate, superuser, follow } = capturedDatabase(27200);
+const { database, app, migrate, superuser, follow } = capturedDatabase(27200);
 const fallback = "capture-needs-repair";
 
 async function status() {
@@ -30,6 +32,78 @@ test("a gap is printed as the runbook shows it, and its command closes it", asyn
 
   await follow(/^ +kubectl .*/m.exec(summary(problems))?.[0]);
   expect((await status()).problems).toMatchObject([{ headline: "A snapshot has not finished yet" }]);
+});
+
+/** The exit code, and the level and code of each line as the database states them. */
+async function stated() {
+  await superuser("delete from debezium.wal_position; insert into debezium.wal_position values (now(), '0/0')");
+  const { code, output } = database.pair.primary.run(...databaseCheck("nx_seller_core"));
+  return [code, ...(output.match(/^[a-z ]+: \[.*?\]/gm) ?? [])];
+}
+
+test.each([
+  ["select", "in progress: [snapshot-unfinished]"],
+  ["insert into debezium.signal values ('p', 'pause-snapshot')", "failure: [snapshot-paused]"],
+  ["update debezium.request set failures = 2", "failure: [snapshot-failed]"],
+  ["update debezium.request set is_held = true", "failure: [rows-not-sent]"],
+])("a requested snapshot, after %s, is %s", async (statement, expected) => {
+  await migrate("create table sale.t (id int primary key)");
+  await superuser(`call debezium.send_tables('sale.t'); ${statement}`);
+  expect(await stated()).toEqual([1, expected]);
+});
+
+test("events that wait for a blocking snapshot are in progress, and other delays are failures", async () => {
+  const delay = "select level, code from debezium.findings() where message ^@ 'change events are'";
+  await superuser(
+    "delete from debezium.wal_position; insert into debezium.wal_position values (now() - interval '1 h', '0/0')",
+  );
+  expect(await superuser(delay)).toEqual(["failure|capture-delayed"]);
+  const snapshot = await database.connect("cdc_user");
+  await snapshot.query("begin; select");
+  // A transaction counts as a snapshot after 30 seconds.
+  await eventually(async () => expect(await superuser(delay)).toEqual(["in progress|capture-delayed"]), {
+    timeout: 90,
+    interval: 5,
+  });
+  await snapshot.query("rollback");
+});
+
+test("the check reads the journal once, and each wrapper searches only for what it returns", async () => {
+  const calls = async (query: string) => {
+    await superuser("select pg_stat_force_next_flush()");
+    await superuser(`begin; set local track_functions = 'all'; ${query}`);
+    const counted = await superuser(`select funcname, calls from pg_stat_xact_user_functions
+      where funcname in ('read_journal', 'find_problems', 'find_notices') order by 1`);
+    await superuser("rollback");
+    return counted;
+  };
+  const queries = databaseCheck("nx_seller_core").flatMap((word) => /^--command=(select .*)/s.exec(word)?.[1] ?? []);
+  expect(await calls(queries.join(";"))).toEqual(["find_notices|1", "find_problems|1", "read_journal|1"]);
+  expect(await calls("select problems from debezium.problems()")).toEqual(["find_problems|1", "read_journal|1"]);
+  expect(await calls("select notices from debezium.notices()")).toEqual(["find_notices|1", "read_journal|1"]);
+});
+
+test("a locked table does not hold up the check, and a locked journal is named beside the older problems", async () => {
+  await migrate("create table sale.t as select 1 as id");
+  await superuser("call debezium.send_tables('sale.t')");
+  await migrate("alter table sale.t add note text");
+  await app("begin; lock table sale.t");
+  expect(await stated()).toEqual([1, "in progress: [snapshot-unfinished]"]);
+  await app("alter table sale.t add more text; commit");
+  const holder = await database.connect("postgres");
+  await holder.query("begin; select from debezium.declaration for update");
+  expect(await stated()).toEqual([1, "failure: [check-failed]", "in progress: [snapshot-unfinished]"]);
+  await holder.query("rollback");
+});
+
+test("every code in the SQL is declared", () => {
+  const folder = path.join(__dirname, "../../../components/stores/debezium/capture");
+  const sql = readdirSync(folder).map((file) => readFileSync(path.join(folder, file), "utf8"));
+  const words = [
+    ...sql.join("").matchAll(/(?:'(?:failure|in progress|notice)',|end,|then|else) '([a-z]+(?:-[a-z]+)+)'/g),
+  ];
+  expect(words.length).toBeGreaterThan(20);
+  expect(words.filter(([, word = ""]) => !isProblemCode(word)).map(([, word]) => word)).toEqual([]);
 });
 
 test("a table's name is neither a command, a headline nor a second message", async () => {

@@ -66,3 +66,24 @@ test("a superuser's dump is restored exactly, with the DDL statements that nobod
   expect(dump("moved")).toEqual(dump("nx_seller_core"));
   expect(primary.sql("select debezium.open_gaps(); select name from debezium.notice", "moved")).toBe("0\nsale.t");
 });
+
+test.each([
+  ["0.1.0", "f1e2291"],
+  ["0.2.0", "13e2e95"],
+  ["0.3.0", "40dec98"],
+  ["0.4.0", "761942e8"],
+  ["0.5.0", "6c663992"],
+  ["0.7.0", "b6976ecb"],
+])("the functions of %s are replaced by the current ones", async (_, commit) => {
+  const reporting = `select oid::regprocedure::text, prorettype::regtype from pg_proc
+    where pronamespace = 'debezium'::regnamespace and proname ~ 'problem|notices|find' order by 1`;
+  const current = await superuser(reporting);
+  await superuser("drop schema debezium cascade");
+  database.prepareCapture(undefined, commit);
+  database.prepareCapture();
+  expect(await superuser(reporting)).toEqual(current);
+  await migrate("create table sale.t (id int primary key)");
+  await superuser("call debezium.send_tables('sale.t')");
+  expect(await problems()).toEqual(["rows of sale.t are being sent, which needs no action"]);
+  expect(await superuser("select debezium.open_gaps()")).toEqual(["1"]);
+});

@@ -56,7 +56,10 @@ describe("the worker", () => {
       /^the connector runs, and its log has no error\. .*restart it: kubectl exec .* --request POST/,
     );
     expect(output).toMatch(silence(60));
-    expect(await run("check.sh")).toEqual({ code, output: expect.stringMatching(/^the connector runs/) as unknown });
+    expect(await run("check.sh")).toEqual({
+      code,
+      output: expect.stringMatching(/^failure: \[capture-delayed\] the connector runs/) as unknown,
+    });
     worker.answer(offsets, offset(2));
     expect(await run("ready.sh")).toEqual({ code: 0, output: "" });
     expect(await run("check.sh")).toEqual({ code: 0, output: "" });
@@ -132,7 +135,11 @@ describe("the worker", () => {
   ])("reports that its connector %s: at once for status, after a minute for readiness", async (_, answer, reason) => {
     worker.answer(status, answer);
     expect(await run("ready.sh")).toEqual({ code: 0, output: "" });
-    expect(await run("check.sh")).toEqual({ code: 1, output: expect.stringContaining(reason) as unknown });
+    const kind = answer[1].includes("FAILED") ? "connector-failed" : "capture-stopped";
+    expect(await run("check.sh")).toEqual({
+      code: 1,
+      output: expect.stringContaining(`failure: [${kind}] ${reason}`) as unknown,
+    });
     elapse(60);
     const { code, output } = await run("ready.sh");
     expect({ code, lines: output.match(/\n/g)?.length }).toEqual({ code: 1, lines: 1 });
@@ -230,5 +237,5 @@ test.each([
 ] as const)("a starting worker that %s does not call the connector unregistered", async (_, answer) => {
   worker.answer(status, [404, unknown]);
   worker.answer("GET /connectors/nx-debezium/config", answer);
-  expect((await run("check.sh")).output).toMatch(/^the worker is starting/);
+  expect((await run("check.sh")).output).toMatch(/^failure: \[capture-stopped\] the worker is starting/);
 });

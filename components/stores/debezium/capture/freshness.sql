@@ -59,6 +59,8 @@ begin
     from pg_stat_activity a join debezium.declaration d on a.usename = d.role, unnest(pg_blocking_pids(a.pid)) blocker;
   if slot.wal_status = 'lost' then
     return 'the slot is lost';
+  elsif exists (select from pg_database where age(datfrozenxid) >= 2 ^ 31 - 3000001) then
+    return 'PostgreSQL refuses all writes to avoid a wraparound, including Debezium''s heartbeat. Repair that first';
   elsif exists (select from pg_namespace where nspname in (select debezium.unpublished_schemas())) then
     return 'the publication is incomplete';
   elsif blockers is not null then
@@ -67,6 +69,7 @@ begin
     select from pg_stat_activity a join debezium.declaration d on a.usename = d.role
      where a.backend_type = 'client backend' and a.xact_start < overdue and a.wait_event is distinct from 'SyncRep'
   ) then
+    -- problems.sql recognizes this cause by its first words.
     return 'Debezium reads tables for a snapshot, and all other events wait. See its progress: ' || logs;
   elsif slot.active is not true then
     return 'Debezium is not connected to its slot. See why: ' || logs;

@@ -73,7 +73,7 @@ $$;
 create or replace function debezium.lost_tables() returns regclass[]
   language sql stable set search_path = pg_catalog, pg_temp as 'select debezium.lost_tables(null)';
 
-create or replace function debezium.problems_of_gaps() returns setof text
+create or replace function debezium.find_gaps() returns table (level text, code text, message text)
   language sql set search_path = pg_catalog, pg_temp as $$
   with captured as materialized (table debezium.declared_table),
   concerned (id, name) as (
@@ -81,7 +81,8 @@ create or replace function debezium.problems_of_gaps() returns setof text
     union all
     select g.id, t.id::text from debezium.lost_slot g left join captured t on true where g.tables is null
   )
-  (select format('at %s, %s. Deletes in %s may never have reached Kafka. First let consumers read to the end and empty their copies of'
+  (select 'failure', 'deletes-missed',
+          format('at %s, %s. Deletes in %s may never have reached Kafka. First let consumers read to the end and empty their copies of'
                  ' these tables (docs/events.md, "Keep a copy"). Then send the rows again and close this gap: %s',
                  g.noticed::timestamptz(0), g.cause,
                  case when g.tables is null then 'all captured tables' else 'the tables' end
@@ -90,7 +91,8 @@ create or replace function debezium.problems_of_gaps() returns setof text
                    'call debezium.send_tables(variadic debezium.lost_tables(%1$s)); delete from debezium.lost_slot where id = %1$s', g.id)))
      from debezium.lost_slot g join concerned c on c.id = g.id group by g.id order by g.id)
   union all
-  select 'Debezium has started without an offset, and has not read all captured tables yet' where debezium.unnoticed_starts() > 0
+  select 'in progress', 'snapshot-unfinished', 'Debezium has started without an offset, and has not read all captured tables yet'
+   where debezium.unnoticed_starts() > 0
 $$;
 
 grant select on debezium.snapshot_start to :"cdc_user";

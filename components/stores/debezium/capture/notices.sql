@@ -16,12 +16,12 @@ create or replace function debezium.note_outdated(table_name text, cause text, r
 $$;
 
 -- For `npm run status`: one line for each notice, with the command that repairs the copy.
-create or replace function debezium.notices() returns setof text
+create or replace function debezium.find_notices() returns table (level text, code text, message text)
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
-  perform debezium.read_journal();
   return query
-    select format('copies of %s are out of date, because %s. ', t.id, array_to_string(n.causes || detached.cause, ', and '))
+    select 'notice', 'copies-outdated',
+           format('copies of %s are out of date, because %s. ', t.id, array_to_string(n.causes || detached.cause, ', and '))
            || case when n.has_removed_rows
                 then 'If consumers must not keep the removed rows, let them read to the end and empty their copies of this table. Then send'
                      ' the table again and dismiss this notice: '
@@ -38,5 +38,5 @@ begin
       ) detached on detached.table_id = t.id
      where n.id is not null or detached.cause is not null
      order by t.name;
-  return query select debezium.notice_of_limits();
+  return query select 'notice', 'values-not-carried', debezium.notice_of_limits();
 end $$;

@@ -1,5 +1,5 @@
-import { noticePrefix } from "../../../contract/connection.ts";
 import { captureNames, readerRoles } from "../../../contract/names.ts";
+import { problemLine } from "../../../contract/problems/index.ts";
 import { psql } from "../../../contract/psql.ts";
 import type { DebeziumSettings } from "../../../settings/index.ts";
 import { captureInit } from "./endpoint.ts";
@@ -27,7 +27,8 @@ export const heartbeat = ({ topicPrefix, badEvents }: DebeziumSettings): string 
   `select debezium.beat(), debezium.follow('\${env:DEBEZIUM_VERSION}', '${topicPrefix}', ${String(badEvents === "skip")})`;
 
 /** Reports a database that the init Job has not prepared, for example after all servers have lost their volumes. */
-const unprepared = `select 'the database is not prepared for change data capture: it is new, or its volumes were lost. Prepare it: '
+const unprepared = `select '${problemLine("failure", "capture-needs-repair", "the database is not prepared for change data capture")}'
+  ': it is new, or its volumes were lost. Prepare it: '
   'kubectl delete job --namespace ${captureInit.namespace} ${job} && pulumi up --refresh --run-program'
   where to_regnamespace('debezium') is null`;
 
@@ -40,10 +41,12 @@ export const databaseCheck = (database: string): string[] => [
   `--dbname=${database}`,
   ...["--set=VERBOSITY=terse", "--set=ON_ERROR_STOP=1", `--command=${unprepared}`],
   "--command=set default_transaction_isolation = 'read committed'",
+  // Reading the journal and the search can each wait this long, and the check must still answer before `status` gives up.
+  "--command=set lock_timeout = '10s'",
   "--command=call debezium.await_new_reader()",
-  `--command=select '${noticePrefix}' || ${oneLine} from debezium.notices() message`,
   // The session remembers whether a problem was printed, because a second search would take seconds with thousands of tables.
   "--command=set debezium.has_problems = off",
-  `--command=select ${oneLine} from debezium.problems() message where set_config('debezium.has_problems', 'on', false) = 'on'`,
+  `--command=select format('%s: [%s] %s', level, code, ${oneLine}) from debezium.findings()
+    where case when level = 'notice' then true else set_config('debezium.has_problems', 'on', false) = 'on' end`,
   "--command=do $$ begin if current_setting('debezium.has_problems')::boolean then raise 'change data capture has problems'; end if; end $$",
 ];

@@ -112,9 +112,10 @@ begin
   return true;
 end $$;
 
-create or replace function debezium.problems_of_identities() returns setof text
+create or replace function debezium.find_wrong_identities() returns table (level text, code text, message text)
   language sql stable set search_path = pg_catalog, pg_temp set jit = off as $$
-  select format(problem, id, debezium.command(format('select debezium.prepare_table(%s)', id::oid)))
+  select 'failure', case when problem ^@ 'PostgreSQL refuses' then 'table-refuses-updates' else 'events-lack-values' end,
+         format(problem, id, debezium.command(format('select debezium.prepare_table(%s)', id::oid)))
     from debezium.table_identity t, lateral (select case
            when kind = 'f' and has_virtual_column then
              'PostgreSQL refuses to update or delete rows of %s, because a published table without a primary key cannot have a virtual'

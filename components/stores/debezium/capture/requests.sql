@@ -57,9 +57,12 @@ call pg_temp.define_view('debezium.request_state', $$
     from debezium.request
 $$);
 
-create or replace function debezium.problems_of_requests() returns setof text
+create or replace function debezium.find_requests() returns table (level text, code text, message text)
   language sql stable set search_path = pg_catalog, pg_temp as $$
-  select format(
+  select case when reported is null then 'in progress' else 'failure' end,
+         case reported when 'held' then 'rows-not-sent' when 'paused' then 'snapshot-paused' when 'failed' then 'snapshot-failed'
+           else 'snapshot-unfinished' end,
+         format(
            case reported
              when 'held' then 'the existing rows of %1$s have not been sent to Kafka. This happens when a table is added to change data'
                ' capture, or when its snapshot is stopped. When no update is running, send the rows: %2$s'

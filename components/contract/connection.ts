@@ -68,9 +68,6 @@ export interface Check {
   readonly command: readonly string[];
 }
 
-/** A line of a check that begins like this is a notice: it needs attention, but nothing is broken. */
-export const noticePrefix = "notice: ";
-
 /** The connection through a Service. */
 export const connectionTo = (service: Omit<Connection, "host">): Connection => ({
   ...service,

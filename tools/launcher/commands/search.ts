@@ -48,9 +48,14 @@ export async function searchCommand(target: Target, args: readonly string[]): Pr
   return isWell ? 0 : 1;
 }
 
-export async function askWorker({ program, cluster, env }: Kubectl, pod = anyWorker): Promise<SearchAnswer> {
+/** A worker of an earlier release ignores the options. */
+export async function askWorker(
+  { program, cluster, env }: Kubectl,
+  pod = anyWorker,
+  ...options: string[]
+): Promise<SearchAnswer> {
   const { code, stdout, stderr } = await run({
-    argv: [program, ...cluster, ...inWorker(pod, "status")],
+    argv: [program, ...cluster, ...inWorker(pod, "status", ...options)],
     env,
     timeoutMs: 30_000,
   });

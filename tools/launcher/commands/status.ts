@@ -169,7 +169,11 @@ function storeChecks(target: Target, api: ClusterApi, { stack }: DeployedStack, 
   const declared = declaredObjects(stack.state);
   const hasSearch = declared.some(({ kind, metadata }) => kind === "Deployment" && metadata.name === workers);
   const search = async () => {
-    const answer = await askWorker(await kubectlFor(target), await lost.avoid(api, searchWorkers.namespace, anyWorker));
+    const answer = await askWorker(
+      await kubectlFor(target),
+      await lost.avoid(api, searchWorkers.namespace, anyWorker),
+      "--codes",
+    );
     return searchReport(answer, (command) => commandsFor(target, command));
   };
   return hasSearch ? [stores, check("search", search)] : [stores];

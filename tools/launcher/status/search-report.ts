@@ -1,28 +1,32 @@
-import { noticePrefix } from "../../../components/contract/connection.ts";
-import { problemFrom, type Source } from "./messages.ts";
-import { failedCheck, hasFailure, joined, reported, type Report } from "./report.ts";
+import { partsOf, problemFrom, type Source } from "./messages.ts";
+import { recognize } from "./released-phrases.ts";
+import { exitCodeOf, failedCheck, joined, reported, type Report } from "./report.ts";
 
-/** What a worker's command `status` has printed: a line for each collection, with its problems indented below it. */
+/** What a worker's command `status --codes` has printed: a line for each collection, with its problems indented below it. */
 export interface SearchAnswer {
   readonly text: string;
   readonly isWell: boolean;
 }
 
-/** The one message that does not make a collection fail. */
-const isNote = (message: string) => message.startsWith("the last comparison repaired");
+const hasCode = (line: string) => partsOf(line).code !== undefined;
+
+/** A worker of 0.7.0 or earlier states no levels, and gives no message for a collection that is not built yet. */
+function withLevels(messages: readonly string[], isFailing: boolean, figures: string): string[] {
+  const isNote = (message: string) => !isFailing || recognize(message)?.code === "search-documents-repaired";
+  const all = messages.map((message) => (isNote(message) ? `notice: ${message}` : message));
+  return isFailing && messages.every(isNote) ? [figures, ...all] : all;
+}
 
 export function searchReport({ text, isWell }: SearchAnswer, adapt: Source["adapt"]): Report {
   const { lines, problems } = joined(
     text.split(/\n(?=ready |failing )/).map((collection) => {
       const [line = "", ...messages] = collection.split("\n  ");
       const [, state, subject = "search", figures = ""] = /^(\w+) +(.*?): (.*)/.exec(line) ?? [];
-      // A collection that is still being built fails without a message.
-      if (state === "failing" && messages.every(isNote)) messages.unshift(figures);
+      const stated = messages.some(hasCode) ? messages : withLevels(messages, state !== "ready", figures || line);
       const source = { subject, fallback: "search-not-current", adapt } as const;
-      const found = messages.map((each) => problemFrom(isWell || isNote(each) ? noticePrefix + each : each, source));
-      return reported(`search   ${line}`, ...found);
+      return reported(`search   ${line}`, ...stated.map((each) => problemFrom(each, source)));
     }),
   );
-  if (isWell || hasFailure(problems)) return { lines, problems };
+  if (isWell || exitCodeOf(problems) !== 0) return { lines, problems };
   return { lines, problems: [...problems, failedCheck("search", "the worker's answer is incomplete")] };
 }

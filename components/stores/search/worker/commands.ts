@@ -9,15 +9,27 @@ type Print = (line: string) => void;
 /** Seconds that the active worker has to take a request, and that a lost one has to be replaced. */
 const patience = 60;
 
-function printStatus(posted: Posted, print: Print): boolean {
-  const { line, problems, delay, note, isWell } = statusOf(posted, Date.now());
+/** With `codes`, each problem is a line of a `Check`, for `npm run status`. */
+type Format = "plain" | "codes";
+
+function printStatus(posted: Posted, print: Print, format: Format = "plain"): boolean {
+  const { line, problems, delay, note, findings, isWell } = statusOf(posted, Date.now());
   print(`${(isWell ? "ready" : "failing").padEnd(10)} ${line}`);
-  for (const detail of [...problems, delay, note]) if (detail) print(`  ${detail}`);
+  // Importing `problemLine` would bundle all headlines, and a change of any of them would restart the workers.
+  const details =
+    format === "codes"
+      ? findings.map(({ level, code, message }) => `${level}: [${code}] ${message}`)
+      : [...problems, delay, note];
+  for (const detail of details) if (detail) print(`  ${detail}`);
   return isWell;
 }
 
-export async function status(coordinator: Coordinator, print: Print): Promise<number> {
-  return (await coordinator.read()).map((posted) => printStatus(posted, print)).every(Boolean) ? 0 : 1;
+export async function status(
+  coordinator: Pick<Coordinator, "read">,
+  print: Print,
+  format: Format = "plain",
+): Promise<number> {
+  return (await coordinator.read()).map((posted) => printStatus(posted, print, format)).every(Boolean) ? 0 : 1;
 }
 
 /** Asks the active worker, and prints its progress until it is done. */

@@ -25,7 +25,7 @@ const print = (line: string) => console.log(printable(line.replace(/[\r\n]/g, " 
 /** Exits once standard output is flushed. */
 const exit = (code: number) => process.stdout.write("", () => process.exit(code));
 
-async function main(word = "", collection = ""): Promise<number | undefined> {
+async function main(word = "", argument = ""): Promise<number | undefined> {
   if (word === "keys") {
     serveKeys(keys, config, secret("typesense/key"));
     return undefined;
@@ -44,7 +44,8 @@ async function main(word = "", collection = ""): Promise<number | undefined> {
   const command = commands.find((each) => each === word);
   if (!command && word !== "status") throw new Error(`the command is not one of status, ${commands.join(", ")}`);
   const coordinator = await Coordinator.open(config, login("postgresql"));
-  return command ? request(coordinator, command, collection, print) : status(coordinator, print);
+  if (command) return request(coordinator, command, argument, print);
+  return status(coordinator, print, argument === "--codes" ? "codes" : "plain");
 }
 
 // The worker can stop at any moment: the next one continues from the stored state.

@@ -1,4 +1,5 @@
 /** The status of a collection, for `npm run search`, `npm run status` and Prometheus. Times are in milliseconds. */
+import type { Level, ProblemCode } from "../../../contract/problems/index.ts";
 import type { Generation, State } from "./state.ts";
 
 export const commands = ["rebuild", "back", "compare"] as const;
@@ -17,11 +18,23 @@ export interface Report {
   /** Describes what the worker does besides following events. */
   readonly activity?: string | undefined;
   readonly problems: readonly string[];
+  /** How many of the last problems are about refused rows. */
+  readonly refusals?: number;
+  /** Whether a generation is being built, or waits only for its turn. */
+  readonly isBuilding?: boolean;
   /** Whether the collection is stopped by an error, which is the first problem. */
   readonly isFailing?: boolean;
   /** Answers the last request of `npm run search`. */
   readonly answer?: { readonly id: string; readonly refusal: string | undefined } | undefined;
 }
+
+export interface Finding {
+  readonly level: Level;
+  readonly code: ProblemCode;
+  readonly message: string;
+}
+
+const failed = (code: ProblemCode, message: string): Finding => ({ level: "failure", code, message });
 
 interface Facts {
   readonly state: State;
@@ -55,6 +68,7 @@ function refusals({ live }: State): string[] {
 export function reportOf(facts: Facts): Report {
   const { state, counts, isRejected } = facts;
   const { live } = state;
+  const refused = refusals(state);
   const rejected = "somebody went back to a collection of a former declaration or view. Change that, or rebuild it";
   return {
     ...(live && {
@@ -68,7 +82,9 @@ export function reportOf(facts: Facts): Report {
       },
     }),
     activity: activityOf(facts),
-    problems: [...facts.problems, ...(isRejected ? [rejected] : []), ...refusals(state)],
+    problems: [...facts.problems, ...(isRejected ? [rejected] : []), ...refused],
+    refusals: refused.length,
+    isBuilding: facts.waitsFor === undefined && (state.next ?? facts.reasonToBuild) !== undefined,
   };
 }
 
@@ -89,18 +105,19 @@ export interface Posted {
 const patience = { following: 5, report: 20, heartbeat: 25, behind: 60 };
 
 /** Says where the changes that a collection lacks are held up. */
-function causeOfDelay(captureAge: number, kafkaAge: number): string {
+function causeOfDelay(captureAge: number, kafkaAge: number): Finding {
   if (captureAge > patience.heartbeat) {
-    return `the events of the last ${captureAge.toFixed(0)} s have not reached Kafka. See "Change data capture is silent" in docs/on-call.md`;
+    const message = `the events of the last ${captureAge.toFixed(0)} s have not reached Kafka. See "Change data capture is silent" in docs/on-call.md`;
+    return failed("search-waits-for-capture", message);
   }
   const cause = kafkaAge > patience.report ? "the worker does not read them" : "the worker has not written them yet";
-  return `Kafka has the events, but ${cause}. See "Search is behind" in docs/on-call.md`;
+  return failed("search-behind", `Kafka has the events, but ${cause}. See "Search is behind" in docs/on-call.md`);
 }
 
 /** Interprets a report at the present time, so a report that is not renewed falls behind. Ages are in seconds, by PostgreSQL's clock. */
 export function statusOf({ collection, report, reportedAt, failure, capturedUntil, clockSkew }: Posted, now: number) {
   const age = (time: number) => Math.max(0, now + clockSkew - time) / 1000;
-  const { live, activity, problems = [] } = report ?? {};
+  const { live, activity, problems = [], refusals = 0, isBuilding = false } = report ?? {};
   const heartbeat = live?.heartbeatAt === undefined ? undefined : age(live.heartbeatAt);
   // The delay of the last changes is the finer figure, but holds only while heartbeats come through.
   const behind =
@@ -112,26 +129,35 @@ export function statusOf({ collection, report, reportedAt, failure, capturedUnti
   const isSilent = reportedAt === null || age(reportedAt) > patience.report;
   const all = [
     ...(failure !== null || isSilent
-      ? [`no worker follows it${failure === null ? "" : `: ${failure}`}. See: ${logs}`]
+      ? [failed("search-no-worker", `no worker follows it${failure === null ? "" : `: ${failure}`}. See: ${logs}`)]
       : []),
-    ...problems,
+    ...problems.map((message, index) =>
+      failed(index < problems.length - refusals ? "search-not-current" : "search-row-refused", message),
+    ),
   ];
   const figures = live
     ? `${documents(live.documents)}, ${behind?.toFixed(1)} s behind, ` +
       (heartbeat === undefined ? "no heartbeat yet" : `heartbeat ${heartbeat.toFixed(0)} s ago`)
     : "not built yet";
   const isLate = (heartbeat ?? Infinity) > patience.behind;
-  const line = `${collection}: ${figures}${activity === undefined ? "" : `; ${activity}`}`;
+  const progress = `${figures}${activity === undefined ? "" : `; ${activity}`}`;
   const missed = live?.missed;
   const note =
     missed &&
     `the last comparison repaired ${documents(missed.count)} that no event led to, such as ${JSON.stringify(missed.example)}. See "Changes without an event" in docs/search.md`;
   const isWell = all.length === 0 && !isLate;
+  const delay = live && isLate ? causeOfDelay(age(capturedUntil ?? 0), age(live.followedAt)) : undefined;
+  const findings: Finding[] = [...all, ...(delay ? [delay] : [])];
+  // A collection that is not built yet fails without any other message.
+  if (!isWell && findings.length === 0)
+    findings.push({ level: isBuilding ? "in progress" : "failure", code: "search-not-current", message: progress });
+  if (note) findings.push({ level: "notice", code: "search-documents-repaired", message: note });
   return {
-    line,
-    problems: all,
-    delay: live && isLate ? causeOfDelay(age(capturedUntil ?? 0), age(live.followedAt)) : undefined,
+    line: `${collection}: ${progress}`,
+    problems: all.map(({ message }) => message),
+    delay: delay?.message,
     note,
+    findings,
     isWell,
     documents: live?.documents,
     behind,

@@ -140,6 +140,9 @@ export function explain(schema: z.core.$ZodType, input: unknown, error: z.ZodErr
     const fix: unknown = issue.code === "custom" && issue.params?.["fix"];
     if (typeof fix === "string") return [`${at} ${issue.message}. ${fix}`];
 
+    // YAML reads a key with nothing after it as null. If the key is a whole section, Pulumi passes an empty text instead.
+    if (given === null || (given === "" && issue.path.length === 1))
+      return [`${at} has no value. Give it one, or remove it with ${remove}`];
     const value = given ?? defaultOf(target);
     if (value === undefined && issue.code === "custom") return [`${at} ${issue.message}. Set it with ${set}`];
     if (value === undefined) return [`${at}: a value is required. Set it with ${set}`];

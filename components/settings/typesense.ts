@@ -5,7 +5,8 @@ import { apiKeyVersion } from "./passwords.ts";
 import { resources } from "./resources.ts";
 
 const replicas = count(1, 5).superRefine((given, context) => {
-  if (given % 2 === 0) {
+  // A number outside the limits already has its own message.
+  if (given === 2 || given === 4) {
     context.addIssue({
       code: "custom",
       message: `is even: ${given} nodes tolerate no more failures than ${given - 1}`,

@@ -3,9 +3,10 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
-import { readStackFile } from "../../../tools/launcher/pulumi/stack-files.ts";
+import { projectFile, readStackFile } from "../../../tools/launcher/pulumi/stack-files.ts";
 import { type Plan, record, unchecked } from "../../../tools/launcher/render/record.ts";
-import { asConfiguration, givenSettings, withoutEncrypted } from "../../../tools/launcher/render/settings.ts";
+import { sectionsOf } from "../../../tools/launcher/render/sections.ts";
+import { asConfiguration, withoutEncrypted } from "../../../tools/launcher/render/settings.ts";
 import { clusterWith } from "../mock-cluster.ts";
 import { stackCopies } from "../stack-copies.ts";
 
@@ -26,7 +27,7 @@ function completed(key: string, value: unknown): unknown {
 /** All configuration of a stack, as Pulumi hands it to the program: structured values as JSON. */
 export function configurationOf(stack: string): Record<string, string> {
   const file = readStackFile(stack, [stackCopies]);
-  const sections = Object.entries(withoutEncrypted(givenSettings(file), () => undefined));
+  const sections = Object.entries(withoutEncrypted(sectionsOf(projectFile.name, projectFile, file), () => undefined));
   return asConfiguration(Object.fromEntries(sections.map(([key, value]) => [key, completed(key, value)])));
 }
 

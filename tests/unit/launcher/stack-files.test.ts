@@ -7,6 +7,7 @@ import {
   isForEmbeddedCluster,
   needsOperators,
   readStackFile,
+  readYaml,
   requireRunnable,
   stacks,
 } from "../../../tools/launcher/pulumi/stack-files.ts";
@@ -74,7 +75,7 @@ test("a stack file can be read as Pulumi reads it, and an error names the file",
   const folder = mkdtempSync(path.join(directory, "saved-"));
   const read = (text: string) => {
     writeFileSync(path.join(folder, "Pulumi.saved.yaml"), `\ufeff${text}`, "utf16le");
-    return readStackFile("saved", [folder], pulumiScalars).config;
+    return readYaml(path.join(folder, "Pulumi.saved.yaml"), pulumiScalars)["config"];
   };
   expect(read(`shared: &shared { a: 010, b: "010" }\nconfig: { <<: *shared, c: 1_000, d: 2020-01-01 }`)).toEqual({
     a: 8,

@@ -39,8 +39,8 @@ Prints the Kubernetes objects of a stack's first deployment as YAML, and checks 
 cluster, Pulumi CLI, state or passphrase, and downloads nothing. The output is for review: its secrets are placeholders,
 and it must not be applied. Two runs give the same bytes, so a diff shows what a setting changes.
 
-A summary goes to standard error: the workloads, the images to mirror, what was left out, and the pack's verdict.
-The exit code is 1 for an invalid setting or a violation.
+A summary goes to standard error: the files that were read, the workloads, the images to mirror, what was left out, and the
+pack's verdict. The exit code is 1 for an invalid setting or a violation.
 
   --stack NAME     read the settings from Pulumi.NAME.yaml (default "local")
   --out DIR        write one file for each component into DIR, in place of those of an earlier run

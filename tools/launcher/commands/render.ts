@@ -1,12 +1,11 @@
 import { existsSync, statSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { projectFile, readStackFile, stacks } from "../pulumi/stack-files.ts";
-import { pulumiScalars } from "../render/scalars.ts";
+import { sourceOf } from "../render/project.ts";
 import { requireOneValue, requireText } from "../terminal/option-values.ts";
 import { print } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
-import { folder, isPackage } from "../versions.ts";
+import { isPackage } from "../versions.ts";
 import { help } from "./help.ts";
 
 const options = {
@@ -35,17 +34,13 @@ export async function renderCommand(args: readonly string[]): Promise<number> {
     print(help("render"));
     return 0;
   }
-  const { stackConfigDir } = projectFile;
-  const folders = stackConfigDir === undefined ? undefined : [path.resolve(folder, stackConfigDir)];
-  if (!stacks(folders).includes(stack))
-    throw new UsageError(`There is no Pulumi.${stack}.yaml. Stacks: ${stacks(folders).join(", ")}`);
+  const source = sourceOf(stack);
   // npm runs a script in the checkout's root, wherever the user has typed the command.
   const directory = out && path.resolve((!isPackage && process.env["INIT_CWD"]) || ".", out);
   if (directory && existsSync(directory) && !statSync(directory).isDirectory())
     throw new UsageError(`--out needs a folder, but ${directory} is a file. To get a single file, redirect the output`);
-  // Paths in the settings start at the project's folder.
-  process.chdir(folder);
+  process.chdir(source.directory);
   // The other commands should not wait for the whole program to load.
   const { render } = await import("../render/render.ts");
-  return render(stack, readStackFile(stack, folders, pulumiScalars), directory);
+  return render(stack, source, directory);
 }

@@ -20,10 +20,15 @@ export interface StackFile {
   readonly config?: Readonly<Record<string, Mapping | string | undefined>>;
 }
 
-export const projectFile = parse(readFileSync(path.join(settingsFolder, "Pulumi.yaml"), "utf8")) as StackFile & {
+/** A project's Pulumi.yaml. */
+export interface ProjectFile {
   readonly name: string;
+  readonly main?: string;
   readonly stackConfigDir?: string;
-};
+  readonly config?: Mapping;
+}
+
+export const projectFile = parse(readFileSync(path.join(settingsFolder, "Pulumi.yaml"), "utf8")) as ProjectFile;
 
 export const project = projectFile.name;
 
@@ -34,18 +39,20 @@ export async function createProject(): Promise<void> {
 }
 
 /** The folders that stack files are in. A file adds to those of the same name in the folders before. */
-const stackFolders: readonly string[] = isPackage ? [settingsFolder, folder] : [settingsFolder];
+export const stackFolders: readonly string[] = isPackage ? [settingsFolder, folder] : [settingsFolder];
 
 /** The stacks that have a configuration file, by name. */
-export function stacks(folders = stackFolders): string[] {
+export function stacks(folders = stackFolders, extension = ".yaml"): string[] {
   const found = folders
     .flatMap((each) => readdirSync(each))
-    .map((file) => /^Pulumi\.(.+)\.yaml$/.exec(file)?.[1])
+    .filter((file) => path.extname(file) === extension)
+    .map((file) => /^Pulumi\.(.+)\.\w+$/.exec(file)?.[1])
     .filter((stack) => stack !== undefined);
   return [...new Set(found)].sort();
 }
 
-function readYaml(file: string, scalars: readonly ScalarTag[]): Mapping {
+/** @param scalars rules for unquoted values, which take precedence over those of YAML 1.2 */
+export function readYaml(file: string, scalars: readonly ScalarTag[] = []): Mapping {
   const bytes = readFileSync(file);
   // Windows PowerShell saves UTF-16, which Pulumi accepts.
   const text = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : "utf-8").decode(bytes);
@@ -56,11 +63,10 @@ function readYaml(file: string, scalars: readonly ScalarTag[]): Mapping {
   }
 }
 
-/** @param scalars rules for unquoted values, which take precedence over those of YAML 1.2 */
-export function readStackFile(stack: string, folders = stackFolders, scalars: readonly ScalarTag[] = []): StackFile {
+export function readStackFile(stack: string, folders = stackFolders): StackFile {
   const files = folders.map((each) => path.join(each, `Pulumi.${stack}.yaml`)).filter((file) => existsSync(file));
   if (files.length === 0) throw new Error(`There is no Pulumi.${stack}.yaml in ${folders.join(" or ")}`);
-  return files.map((file) => readYaml(file, scalars)).reduce(applyMergePatch);
+  return files.map((file) => readYaml(file)).reduce(applyMergePatch);
 }
 
 /** One section of a stack's settings: `bana-data-layer:NAME`. */

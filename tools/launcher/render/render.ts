@@ -2,22 +2,23 @@ import "../../../components/workarounds/startup.ts";
 
 import { setImmediate } from "node:timers/promises";
 import { log } from "@pulumi/pulumi";
-import { project, type StackFile } from "../pulumi/stack-files.ts";
 import { printData, printError } from "../terminal/print.ts";
 import { firstDeployment } from "./first-deployment.ts";
 import { objectsOf } from "./objects.ts";
 import { writeComponents, yamlOf } from "./output.ts";
 import { compilePack, findingsOf } from "./policies.ts";
+import type { StackSource } from "./project.ts";
 import { record } from "./record.ts";
 import { type Note, settingsOf } from "./settings.ts";
 import { imagesSection, section, verdictSection, workloadsSection } from "./summary.ts";
 
 /** Prints a stack's objects, or writes them into a directory, and then prints the summary. Returns the exit code. */
-export async function render(stack: string, file: StackFile, directory: string | undefined): Promise<number> {
+export async function render(stack: string, source: StackSource, directory: string | undefined): Promise<number> {
+  printError(`${section("Settings were read from:", source.paths)}\n`);
   const notes: string[] = [];
   const note = (text: string) => notes.push(`- ${text}`);
   const printNotes = () => notes.length > 0 && printError(`${section("Left out or assumed:", notes)}\n`);
-  const { settings, resources } = await run(stack, file, note).catch((error: unknown) => {
+  const { settings, resources } = await run(stack, source, note).catch((error: unknown) => {
     // An assumption, such as that for an encrypted setting, may be the cause.
     printNotes();
     throw error;
@@ -32,14 +33,14 @@ export async function render(stack: string, file: StackFile, directory: string |
   return findings.some(({ isMandatory }) => isMandatory) ? 1 : 0;
 }
 
-async function run(stack: string, file: StackFile, note: Note) {
-  const settings = settingsOf(file, note);
+async function run(stack: string, source: StackSource, note: Note) {
+  const settings = settingsOf(source, note);
   // Without an engine, the SDK would print some of the program's messages into the YAML.
   const printAs = (level: string) => (text: string) => Promise.resolve(printError(`${level}: ${text}\n`));
   Object.assign(log, { info: printAs("info"), warn: printAs("warning") });
   // A refusal rejects the promises of all resources, which nobody awaits.
   const refusal = new Promise<never>((_, reject) => process.on("unhandledRejection", reject));
-  const recording = record(project, stack, () => firstDeployment(settings, note).then(() => ({})));
+  const recording = record(source.project.name, stack, () => firstDeployment(settings, note).then(() => ({})));
   const [{ resources }] = await Promise.race([Promise.all([recording, compilePack()]), refusal]);
   // Node reports unhandled rejections only after the current turn of its event loop.
   await Promise.race([refusal, setImmediate()]);

@@ -26,3 +26,9 @@ const timestamp: ScalarTag = {
 };
 
 export const pulumiScalars = [integer, timestamp];
+
+/** A time in Pulumi.yaml keeps its form, but a date becomes a time. */
+export const projectScalars = [
+  integer,
+  { ...timestamp, resolve: (text: string) => (text.includes(":") ? text : `${text}T00:00:00Z`) },
+];

@@ -1,8 +1,10 @@
 /** Reads a stack's settings from its file, without Pulumi and without the passphrase. */
 import { readSettings, type Settings } from "../../../components/settings/index.ts";
-import { applyMergePatch, isMapping, type Mapping } from "../../../components/settings/merge-patch.ts";
+import { isMapping, type Mapping } from "../../../components/settings/merge-patch.ts";
 import { settingsSchema } from "../../../components/settings/schema.ts";
-import { isForEmbeddedCluster, project, projectFile, type StackFile } from "../pulumi/stack-files.ts";
+import { isForEmbeddedCluster, project } from "../pulumi/stack-files.ts";
+import type { StackSource } from "./project.ts";
+import { sectionsOf } from "./sections.ts";
 
 /** Tells the user of something that the output lacks or assumes. */
 export type Note = (text: string) => void;
@@ -18,21 +20,17 @@ const secretPaths = [
   /\.(config|parameters)\..*(password|passphrase|[-_.]pass|secret|token|[-_.]key|jaas\.config|conninfo)$/i,
 ];
 
-/** A key without a namespace belongs to the project. */
-const sectionsOf = ({ config }: StackFile) =>
-  Object.entries(config ?? {})
-    .filter(([key]) => key.startsWith(`${project}:`) || !key.includes(":"))
-    .map(([key, value]) => [key.replace(`${project}:`, ""), value] as const);
+type Source = Pick<StackSource, "project" | "file" | "isOwnProgram">;
 
-/** The sections of settings in a stack's file, on top of those in Pulumi.yaml. */
-export function givenSettings(file: StackFile): Mapping {
-  const settings: Record<string, unknown> = Object.fromEntries(sectionsOf(file));
-  for (const [name, declared] of sectionsOf(projectFile)) {
-    const [shared, own] = [isMapping(declared) ? (declared["value"] ?? declared["default"]) : declared, settings[name]];
-    if (shared === undefined) continue;
-    settings[name] = isMapping(shared) && isMapping(own) ? applyMergePatch(shared, own) : (own ?? shared);
-  }
-  return settings;
+/** `render` does not run the user's program, so it says what it assumes about the program. */
+function noteOwnProgram(source: Source, note: Note): void {
+  note("Your program was not run, so the arguments that it passes to DataLayer.create are missing.");
+  const { name } = source.project;
+  if (name === project) return;
+  const keys = Object.keys({ ...source.project.config, ...source.file.config });
+  for (const section of Object.keys(settingsSchema.shape))
+    if (keys.includes(section) || keys.includes(`${name}:${section}`))
+      note(`${name}:${section} is ignored, because DataLayer.create reads only ${project}:${section}.`);
 }
 
 /** Pulumi hands every section to the program as text. */
@@ -71,15 +69,18 @@ export function withoutEncrypted(given: Mapping, note: Note): Mapping {
  * The settings with a placeholder for each secret, so that not even a digest of one can reach the output.
  * @throws InvalidSettings with all problems
  */
-export function settingsOf(file: StackFile, note: Note): Settings {
+export function settingsOf(source: Source, note: Note): Settings {
+  const { file, isOwnProgram } = source;
+  if (isOwnProgram) noteOwnProgram(source, note);
   if (file.environment !== undefined) note("Settings from the stack's environments in Pulumi ESC were not read.");
-  const given = { ...withoutEncrypted(givenSettings(file), note) };
+  const given = { ...withoutEncrypted(sectionsOf(project, source.project, file), note) };
   // `npm start` adds the keys of the embedded cluster's object store.
-  if (isForEmbeddedCluster(file) && isMapping(given["objectStore"])) {
+  if (!isOwnProgram && isForEmbeddedCluster(file) && isMapping(given["objectStore"])) {
     const credentials = { accessKeyId: placeholder, secretAccessKey: placeholder };
     given["objectStore"] = { credentials, ...given["objectStore"] };
   }
-  const settings = readSettings(project, asConfiguration(given));
+  // DataLayer.create applies the configuration to its arguments, and a null then removes a setting.
+  const settings = readSettings(project, asConfiguration(given), isOwnProgram ? {} : undefined);
   return mapValues(settings, (value, path) =>
     value !== undefined && isSecret(path) ? placeholder : value,
   ) as Settings;

@@ -133,6 +133,8 @@ test("a stack is found by its qualified name, in the project's stackConfigDir", 
   writeFileSync(copy.path("Pulumi.yaml"), project);
   expect(result).toMatchObject(accepted);
   expect(result.stdout).toContain("storage: 7Gi");
+  const files = [copy.path("Pulumi.yaml"), copy.path("stacks/Pulumi.east.yaml")];
+  expect(result.stderr).toContain(`Settings were read from:\n  ${files.join("\n  ")}\n\n`);
 });
 
 test("violations of single objects and of the whole stack are named, and fail", () => {

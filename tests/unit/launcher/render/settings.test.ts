@@ -3,7 +3,10 @@ import { settingsOf } from "../../../../tools/launcher/render/settings.ts";
 
 function read(config: StackFile["config"]) {
   const notes: string[] = [];
-  const settings = settingsOf({ config: { cluster: { context: "any" }, ...config } }, (text) => notes.push(text));
+  const file = { config: { cluster: { context: "any" }, ...config } };
+  const settings = settingsOf({ project: { name: "bana-data-layer" }, file, isOwnProgram: false }, (text) =>
+    notes.push(text),
+  );
   return { settings, notes };
 }
 

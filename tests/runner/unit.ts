@@ -14,6 +14,7 @@ export const slowFiles = [
   "policies/tests/package",
   "policies/tests/secrets",
   "policies/tests/worst-inputs",
+  "tests/unit/adopted-checkout",
   "tests/unit/drift-job",
   "tests/unit/launcher/bootstrap",
   "tests/unit/launcher/layers",

@@ -17,8 +17,21 @@ import path from "node:path";
 import { isPulumiFile, restoreShippedFiles } from "./stack-copies.ts";
 
 const project = path.resolve(__dirname, "../..");
-const excluded = ["node_modules", "tests", ".git", ".state", "docs"];
 const isTeamsFile = (file: string) => path.dirname(file) === project && isPulumiFile(path.basename(file));
+
+/**
+ * Copies the checkout into a folder, with the stack files that we ship.
+ * @param unneeded names of folders to leave out
+ */
+export function copyCheckout(target: string, unneeded: readonly string[] = []): void {
+  const excluded = ["node_modules", ".git", ".state", ...unneeded];
+  cpSync(project, target, {
+    recursive: true,
+    filter: (file) => file === project || !(excluded.includes(path.basename(file)) || isTeamsFile(file)),
+  });
+  restoreShippedFiles(target);
+  symlinkSync(path.join(project, "node_modules"), path.join(target, "node_modules"));
+}
 
 export class ProjectCopy {
   /** Has the copy, and what its commands use in place of the user's files. */
@@ -26,12 +39,7 @@ export class ProjectCopy {
   readonly #copy = path.join(this.folder, "copy");
 
   constructor() {
-    cpSync(project, this.#copy, {
-      recursive: true,
-      filter: (file) => file === project || !(excluded.includes(path.basename(file)) || isTeamsFile(file)),
-    });
-    restoreShippedFiles(this.#copy);
-    symlinkSync(path.join(project, "node_modules"), path.join(this.#copy, "node_modules"));
+    copyCheckout(this.#copy, ["tests", "docs"]);
   }
 
   remove(): void {

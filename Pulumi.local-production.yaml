@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=./stack.schema.json
+
 # The production layer on the embedded cluster, with small requests.
 config:
   # Printed by npm start.

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=./stack.schema.json
+
 # Production: PostgreSQL runs on the operator CloudNativePG, with failover and backups in an object store, and Kafka on the
 # operator Strimzi, with declared users and topics and Cruise Control.
 config:

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=./stack.schema.json
+
 config:
   bana-data-layer:cluster:
     context: bana-staging

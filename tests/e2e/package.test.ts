@@ -57,6 +57,17 @@ describe("the program of `pulumi new`", () => {
     expect(plan).toMatch(/StatefulSet nx-redis +create/);
   });
 
+  test("is rendered from its own files, and finds the schema that its stack file refers to", async () => {
+    const stack = { config: { "bana-data-layer:cluster": { context: "acme-production", storageClass: "gp3" } } };
+    write("new/Pulumi.production.yaml", stack);
+    const { code, stdout, stderr } = await user.try(
+      "(cd new && ../node_modules/.bin/bana-data-layer render --stack production)",
+    );
+    expect(stderr).toMatch(/read from:\n.*new\/Pulumi\.yaml\n.*new\/Pulumi\.production\.yaml\n\n/);
+    expect([code, stdout.includes("s3.example.com")]).toEqual([0, false]);
+    await user.type(`test -s "$(sed -n 's/.*schema=//p' new/Pulumi.dev.yaml)"`);
+  });
+
   test("has the package's types", async () => {
     const mistake = '// @ts-expect-error\nawait DataLayer.create("bana", { redis: { masters: "3" } });';
     appendFileSync(path.join(user.folder, "new/index.ts"), mistake);

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=./stack.schema.json
+
 # A cluster of one small machine, such as the embedded one.
 config:
   bana-data-layer:cluster:

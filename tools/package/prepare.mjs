@@ -17,6 +17,7 @@ async function build() {
   await removeUnusedDeclarations();
   for (const folder of ["components", "tools"]) await copy(folder);
   for (const file of await readdir(root)) if (/^Pulumi\..*yaml$/.test(file)) await copy(file);
+  await copy("stack.schema.json");
   for (const part of ["bin", "mandatory.json", "package.json", "PulumiPolicy.yaml"]) await copy(join("policies", part));
   await cp(join(root, "policies", "README.md"), join(dist, "policies", "README.md"));
   for (const role of ["deployer", "preview"]) await copy(join("docs", `${role}-role.yaml`));

@@ -1,0 +1,85 @@
+/** The JSON Schema of a stack's file, with which editors complete and check the settings. */
+import * as z from "zod";
+import { settingsSchema } from "../../components/settings/schema.ts";
+
+type Schema = z.core.JSONSchema.JSONSchema;
+
+const namespace = "bana-data-layer";
+
+/** A value that only the program can check: an encrypted one, or a null, which removes a setting of an earlier source. */
+const unchecked: Schema = {
+  anyOf: [
+    { type: "object", properties: { secure: { type: "string" } }, required: ["secure"], additionalProperties: false },
+    { type: "null" },
+  ],
+};
+
+/** Pulumi reads `1_000` as a number, but editors read it as text. */
+const groupedDigits: Schema = { type: "string", pattern: "^\\d+(_\\d+)+$" };
+
+/** The program also reads a whole section from JSON text. */
+const jsonText: Schema = { type: "string", pattern: "^\\s*\\{" };
+
+/** The keywords that check a single value. The settings also have metadata for our messages, which editors do not know. */
+const checks = /^(type|enum|const|pattern|(min|max)(imum|Length|Items)|exclusive(Min|Max)imum)$/;
+
+const isSchema = (value: unknown): value is Schema => typeof value === "object" && value !== null;
+
+const mapValues = (schemas: object, change: (schema: Schema) => Schema) =>
+  Object.fromEntries(Object.entries(schemas).map(([name, schema]) => [name, change(schema as Schema)]));
+
+/** No key is required, because it can also come from Pulumi.yaml, Pulumi ESC or the arguments of `DataLayer.create`. */
+function checksOf(schema: Schema): Schema {
+  const { properties, additionalProperties: others, propertyNames, items, anyOf } = schema;
+  return {
+    ...Object.fromEntries(Object.entries(schema).filter(([keyword]) => checks.test(keyword))),
+    ...(properties && { properties: mapValues(properties, setting) }),
+    ...(others !== undefined && { additionalProperties: isSchema(others) ? setting(others) : others }),
+    ...(isSchema(propertyNames) && { propertyNames: checksOf(propertyNames) }),
+    ...(isSchema(items) && { items: setting(items) }),
+    ...(anyOf && { anyOf: anyOf.map(checksOf) }),
+  };
+}
+
+function setting(schema: Schema, ...otherForms: readonly Schema[]): Schema {
+  const isNumber = schema.type === "integer" || schema.type === "number";
+  return {
+    description: schema.description,
+    default: schema.default,
+    anyOf: [checksOf(schema), ...otherForms, ...(isNumber ? [groupedDigits] : []), { $ref: "#/definitions/unchecked" }],
+  };
+}
+
+/** A JSON Schema's pattern has no flags, so a pattern that ignores case would refuse valid values. */
+function withoutFlaggedPattern({ zodSchema, jsonSchema }: { zodSchema: z.core.$ZodType; jsonSchema: Schema }): void {
+  const patterns = zodSchema._zod.def.checks?.map((check) => Reflect.get(check._zod.def, "pattern") as unknown);
+  if (patterns?.some((pattern) => pattern instanceof RegExp && pattern.flags !== "")) delete jsonSchema.pattern;
+}
+
+/** The text of stack.schema.json. */
+export function stackSchema(): string {
+  const { properties = {} } = z.toJSONSchema(settingsSchema, {
+    target: "draft-7",
+    io: "input",
+    unrepresentable: "any",
+    override: withoutFlaggedPattern,
+  });
+  const sections = Object.entries(mapValues(properties, (section) => setting(section, jsonText)));
+  const schema = {
+    $schema: "http://json-schema.org/draft-07/schema#",
+    $comment: "npm run docs generates this file from components/settings/.",
+    title: "A stack of the BANA data layer",
+    type: ["object", "null"],
+    properties: {
+      config: {
+        description: "The stack's configuration. Keys in other namespaces are not checked.",
+        type: ["object", "null"],
+        properties: Object.fromEntries(sections.map(([name, section]) => [`${namespace}:${name}`, section])),
+        // NAMESPACE:config:NAME is Pulumi's older form of a key.
+        patternProperties: { [`^${namespace}:(?!config:|(${Object.keys(properties).join("|")})$)`]: false },
+      },
+    },
+    definitions: { unchecked },
+  };
+  return `${JSON.stringify(schema, undefined, 2)}\n`;
+}

@@ -1,0 +1,46 @@
+# The links that the messages and alerts of older releases print. This list was written by hand.
+links:
+  - docs/backups.md
+  - docs/backups.md, "A lost cluster"
+  - docs/backups.md, "The store"
+  - docs/capacity.md
+  - docs/clusters.md
+  - docs/clusters.md, "Move to another StorageClass"
+  - docs/clusters.md, "Rights for previews"
+  - docs/configuration.md
+  - docs/existing-layer.md
+  - docs/install.md
+  - docs/kafka-on-strimzi.md
+  - docs/monitoring.md
+  - docs/move-postgresql.md
+  - docs/on-call.md#a-failed-job
+  - docs/on-call.md#a-full-volume
+  - docs/on-call.md#an-expired-certificate
+  - docs/on-call.md#backups-are-too-old
+  - docs/on-call.md#change-data-capture-is-silent
+  - docs/on-call.md#consumer-lag
+  - docs/on-call.md#first-look
+  - docs/on-call.md#kafka-without-a-majority
+  - docs/on-call.md#metrics-are-missing
+  - docs/on-call.md#postgresql-is-down
+  - docs/on-call.md#postgresql-keeps-wal
+  - docs/on-call.md#redis-refuses-writes
+  - docs/on-call.md#search-is-behind
+  - docs/on-call.md#too-many-connections
+  - docs/on-call.md#typesense-without-a-leader
+  - docs/operations.md
+  - docs/operations.md, "A lost slot"
+  - docs/operations.md, "Move to another implementation"
+  - docs/operations.md, "Run several Typesense nodes"
+  - docs/operations.md, "When a volume is lost"
+  - docs/operations.md, "When the sort order has changed"
+  - docs/operators.md
+  - docs/operators.md, "Remove"
+  - docs/operators.md, "Use an existing operator"
+  - docs/pooling.md
+  - docs/production.md
+  - docs/quickstart.md
+  - docs/search.md
+  - docs/specification.md
+  - docs/typesense.md
+  - docs/typesense.md, "Run several Typesense nodes"

@@ -1,6 +1,8 @@
 /** Which jobs GitHub's workflows start for each event. */
 import { expect, test } from "@jest/globals";
-import { readFileSync } from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { runInNewContext } from "node:vm";
 import { parse } from "yaml";
@@ -82,5 +84,21 @@ test("the parallel test jobs together run what .ci/run does, and nothing twice",
 });
 
 test("git accepts the checkout of another user in the container of the tests", () => {
-  expect(JSON.stringify(jobsOf("test")["test"]?.steps)).toMatch(/git config .*safe\.directory.*npm test/);
+  const folder = mkdtempSync(path.join(tmpdir(), "bana-owner-"));
+  const env = { PATH: process.env["PATH"], HOME: folder, GIT_CONFIG_SYSTEM: path.join(folder, "system") };
+  const asOtherUser = { ...env, GIT_TEST_ASSUME_DIFFERENT_OWNER: "1" };
+  const statusOf = (command: string) => spawnSync("sh", ["-ec", command], { cwd: folder, env: asOtherUser }).status;
+  const commands = (jobsOf("test")["test"]?.steps ?? []).map(({ run = "" }) => run);
+  const beforeTests = commands.slice(
+    0,
+    commands.findIndex((command) => command.includes("npm test")),
+  );
+  try {
+    execFileSync("git", ["init", "--quiet"], { cwd: folder, env, stdio: "pipe" });
+    expect(statusOf("git status")).toBe(128);
+    for (const command of beforeTests.filter((each) => each.startsWith("git "))) expect(statusOf(command)).toBe(0);
+    expect(statusOf("git status")).toBe(0);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 });

@@ -5,6 +5,8 @@ import { sectionOfAlert } from "../../../components/contract/problems/index.ts";
 import { dashboard, panels } from "../../../tools/pages/dashboards.ts";
 import type { DashboardName } from "../../../tools/pages/dashboards.ts";
 import { alerts, monitoringPage } from "../../../tools/pages/monitoring.ts";
+import { cases } from "../../alerts/cases.ts";
+import { leadsSomewhere } from "../../releases/links.ts";
 import { expectPage } from "./page.ts";
 
 const project = path.resolve(import.meta.dirname, "../../..");
@@ -39,11 +41,17 @@ test.each(Object.keys(panels) as DashboardName[])(
   },
 );
 
-test("every alert compares with a limit, and names a section for who is called", () => {
-  const page = readFileSync(path.join(project, "docs/on-call.md"), "utf8");
-  for (const { name, expr, for: lasts } of alerts()) {
-    expect(expr).toMatch(/ (<|>|==) |absent\(/);
-    expect(lasts).toMatch(/^\d+[mh]$/);
-    expect(page.toLowerCase().replaceAll(" ", "-")).toContain(`\n##-${sectionOfAlert(name)}\n`);
-  }
+// The tier `linters` has promtool evaluate each case, so an expression that cannot fire, or that always fires, fails there.
+test("every alert on the page has a case that fires it", () => {
+  const firing = cases.filter(({ fires = true }) => fires).map(({ alert }) => alert);
+  expect(
+    alerts()
+      .map(({ name }) => name)
+      .filter((name) => !firing.includes(name)),
+  ).toEqual([]);
+});
+
+test("every alert links to a section of the runbook", () => {
+  const links = alerts().map(({ name }) => `docs/on-call.md#${sectionOfAlert(name)}`);
+  expect(links.filter((link) => !leadsSomewhere(project, link))).toEqual([]);
 });

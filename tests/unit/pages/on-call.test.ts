@@ -1,5 +1,5 @@
 import { expect, test } from "@jest/globals";
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { searchWorkers } from "../../../components/stores/search/endpoint.ts";
 import { workers } from "../../../components/stores/search/pods.ts";
@@ -13,6 +13,36 @@ test("each command block of docs/on-call.md has an end-to-end test, or a reason 
   const sections = page.split(/^## /m).map((text) => [text.split("\n")[0], text.split("```sh").length - 1] as const);
   const listed = Object.entries(runbookBlocks).map(([title, blocks]) => [title, blocks.length]);
   expect(listed).toEqual(sections.filter(([, blocks]) => blocks > 0));
+});
+
+const e2e = path.join(project, "tests/e2e");
+const sources = new Map(
+  globSync(["**/*.ts", "../integration/**/*.ts"], { cwd: e2e }).map((file) => [
+    file,
+    readFileSync(path.join(e2e, file), "utf8"),
+  ]),
+);
+
+/** Whether a test file contains this call, or reaches it through the exported functions of support files. */
+function isRun(file: string, call: RegExp): boolean {
+  const text = sources.get(file) ?? "";
+  const at = text.search(call);
+  if (at < 0 || file.endsWith(".test.ts")) return at >= 0;
+  const name = [...text.slice(0, at).matchAll(/^export (?:async )?(?:function|const) (\w+)/gm)].at(-1)?.[1];
+  const others = [...sources.keys()].filter((other) => other !== file);
+  return name !== undefined && others.some((other) => isRun(other, RegExp(`(?<!function )\\b${name}\\(`)));
+}
+
+test("a block with a test of its own is read by the file that the list names, and a test reaches that code", () => {
+  const unrun = Object.entries(runbookBlocks).flatMap(([title, blocks]) =>
+    blocks.flatMap((block, index) => {
+      // A test names the block's number, or takes all the shell blocks of the section.
+      const one = `(, "(Staging|Production)")?${index === 0 ? "(, 0)?" : `, ${index}`}`;
+      const call = RegExp(`"${title}"(${one}|, "sh")\\)`);
+      return "runBy" in block && !isRun(block.runBy, call) ? [`${title}, block ${index}: ${block.runBy}`] : [];
+    }),
+  );
+  expect(unrun).toEqual([]);
 });
 
 test("its commands name Services, Deployments and scripts of staging or production", () => {

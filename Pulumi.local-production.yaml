@@ -76,6 +76,8 @@ config:
       requests: { cpu: 10m, memory: 48Mi }
       limits: { cpu: "1", memory: 256Mi }
   bana-data-layer:redis:
+    # Disconnects a stalled client before its buffers crowd out the keys: docs/parameters.md.
+    config: { maxmemory-clients: 25% }
     replicasPerMaster: 2
     minReplicasToWrite: 1
     storage: 1Gi

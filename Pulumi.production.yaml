@@ -31,6 +31,8 @@ config:
     # Leaves two of postgresql.maxConnections to the watchdog.
     otherDatabasesPoolSize: 4
   bana-data-layer:redis:
+    # Disconnects a stalled client before its buffers crowd out the keys: docs/parameters.md.
+    config: { maxmemory-clients: 25% }
     replicasPerMaster: 2
     minReplicasToWrite: 1
   bana-data-layer:typesense:

@@ -25,10 +25,20 @@ const alerts = z.strictObject({
   consumerLag: count(1, 1_000_000_000)
     .describe("Threshold of `BanaKafkaConsumerLag`, in messages per consumer group and topic")
     .default(10_000),
+  unreadHours: duration("hours", 1, 168)
+    .describe(
+      "Threshold of `BanaKafkaMessagesUnread` and of `npm run status`: hours for which a message may wait for a consumer group without members. Half of the topic's retention applies if that is shorter",
+    )
+    .default(24),
   connections: percentage()
     .describe("Threshold of `BanaPostgresqlConnectionsUsed`, in percent of `max_connections`")
     .default(85),
-  redisMemory: percentage().describe("Threshold of `BanaRedisMemoryUsed`, in percent of `redis.maxmemory`").default(85),
+  redisMemory: percentage()
+    .describe("Threshold of `BanaRedisMemoryUsed` and of `npm run status`, in percent of `redis.maxmemory`")
+    .default(85),
+  typesenseMemory: percentage()
+    .describe("Threshold of `BanaTypesenseMemoryUsed` and of `npm run status`, in percent of a node's memory limit")
+    .default(80),
   volumeDays: duration("days", 1, 30)
     .describe("Threshold of `BanaVolumeFull`: days until a volume is full, extrapolated from the last six hours")
     .default(4),

@@ -7,12 +7,16 @@ import { placementCases } from "./cases/placement.ts";
 import { postgresqlCases } from "./cases/postgresql.ts";
 import { redisCases } from "./cases/redis.ts";
 import { searchCases } from "./cases/search.ts";
+import { typesenseCases } from "./cases/typesense.ts";
+import { unreadCases } from "./cases/unread.ts";
 
 export const cases: readonly Case[] = [
   ...postgresqlCases,
   ...drillCases,
   ...redisCases,
   ...kafkaCases,
+  ...unreadCases,
+  ...typesenseCases,
   ...searchCases,
   ...operatorCases,
   ...placementCases,

@@ -24,7 +24,7 @@ const stacks = {
       },
     },
   },
-  /** Topics have a `min.insync.replicas` of their own. */
+  /** Topics have a `min.insync.replicas` or a retention of their own. */
   topics: {
     from: "staging",
     settings: {
@@ -32,6 +32,7 @@ const stacks = {
         topics: {
           "ledger.strict": { partitions: 1, config: { "min.insync.replicas": 3 } },
           "ledger.loose": { partitions: 1, config: { "min.insync.replicas": 1 } },
+          refunds: { partitions: 1, config: { "retention.ms": 2 * 3_600_000 } },
         },
       },
     },

@@ -62,7 +62,9 @@ test("one volume of every store but the primary's is lost, and all are at work a
 
   const former = await loseVolumes(redisPod(1), replica, lost, typesense);
   await eventually(async () => {
-    expect(await redisProblems(0)).toMatch(/^CLUSTERDOWN: \d+ of 16384 slots are not served/);
+    expect(await redisProblems(0)).toMatch(
+      /^failure: \[redis-refuses-commands\] CLUSTERDOWN: \d+ of 16384 slots are not served/,
+    );
   });
   expect((await tryLaunch(["status"])).code).toBe(1);
   await volumesReplaced(former);
@@ -85,7 +87,9 @@ test("two of three Redis masters lose their volumes at once: all slots are serve
   const gone = (await keysOn(0)) + (await keysOn(2));
   const former = await loseVolumes(redisPod(0), redisPod(2));
   await eventually(async () => {
-    expect(await redisProblems(1)).toMatch(/^CLUSTERDOWN: this node reaches no majority/);
+    expect(await redisProblems(1)).toMatch(
+      /^failure: \[redis-refuses-commands\] CLUSTERDOWN: this node reaches no majority/,
+    );
   });
   await volumesReplaced(former);
   await expectServedWithout(gone, 1);

@@ -1,4 +1,5 @@
 import { alertsOf } from "../../components/layer/monitoring/alerts/rules.ts";
+import * as signals from "../../components/layer/monitoring/signals.ts";
 import { targets } from "../../components/layer/monitoring/targets.ts";
 import { type Client, removeClients, startClients } from "./support/clients.ts";
 import { eventually } from "../support/eventually.ts";
@@ -11,6 +12,7 @@ import {
   firing,
   hurryAlerts,
   scrapedTargets,
+  series,
   startMonitoring,
   withoutSeries,
 } from "./support/prometheus.ts";
@@ -73,6 +75,22 @@ test("every metric that an alert or a dashboard names has series", async () => {
     },
     { timeout: 120 },
   );
+});
+
+test("the signals of memory and of unread messages have series", async () => {
+  const onGroup = (action: string) =>
+    launch(["connect", "kafka", "--", "kafka-consumer-groups.sh", "--group", "unread", ...action.split(" ")]);
+  await onGroup("--topic __debezium-heartbeat.nx_seller_core --reset-offsets --to-earliest --execute");
+  await eventually(
+    async () => {
+      expect(await series(`${signals.typesense.memory} > 0`)).toEqual([{ pod: "nx-typesense-0" }]);
+      expect(await series('redis_instance_info{maxmemory_policy="noeviction"}')).toHaveLength(3);
+      for (const signal of [signals.kafka.withoutMembers, signals.kafka.unreadFor(30)])
+        expect(await series(signal)).toContainEqual(expect.objectContaining({ consumergroup: "unread" }));
+    },
+    { timeout: 180 },
+  );
+  await onGroup("--delete");
 });
 
 test("the exporters' login reads statistics, and nothing else", async () => {

@@ -20,7 +20,7 @@ import {
 import { killTree } from "./support/processes.ts";
 import { redisPods } from "./support/redis.ts";
 import { session } from "./support/session.ts";
-import { configure, pulumi, pulumiCommand, tryPulumi } from "./support/stack.ts";
+import { configure, pulumi, pulumiCommand, tryPulumi, unset } from "./support/stack.ts";
 import { startWriter } from "./support/writer.ts";
 
 let configuration: string;
@@ -61,6 +61,8 @@ test("while npm start waits, it tells an image that cannot be pulled, with pod a
 test("plain Pulumi tells a wrong image too; when it is killed, the next update repairs what its state does not know", async () => {
   const writing = startWriting();
   await written(writing, 5, 60);
+  // With parameters, their trial would fail on the image before any server gets it.
+  await unset("redis.config");
   await configure("images.redis", "local.bana/pypi-redis:none");
   const { command, args, options } = pulumiCommand(["up", "--yes", "--skip-preview"]);
   const update = spawn(command, args, { cwd: options.cwd, env: options.env, stdio: ["ignore", "pipe", "ignore"] });

@@ -41,6 +41,8 @@ config:
       requests: { cpu: 20m, memory: 32Mi }
       limits: { cpu: "1", memory: 128Mi }
   bana-data-layer:redis:
+    # Disconnects a stalled client before its buffers crowd out the keys: docs/parameters.md.
+    config: { maxmemory-clients: 25% }
     storage: 1Gi
     resources:
       requests: { cpu: 50m, memory: 64Mi }

@@ -4,3 +4,6 @@ config:
   bana-data-layer:cluster:
     context: bana-staging
     storageClass: csi-sc-vnpaycloud
+  bana-data-layer:redis:
+    # Disconnects a stalled client before its buffers crowd out the keys: docs/parameters.md.
+    config: { maxmemory-clients: 25% }

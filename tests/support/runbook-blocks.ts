@@ -51,6 +51,7 @@ export const runbookBlocks: Readonly<Record<string, readonly Block[]>> = {
   "Change data capture is silent": [{ prints: both(nothing) }],
   "Change events are incomplete": [{ prints: both(nothing) }],
   "Typesense without a leader": [{ prints: { Staging: [/raft_server/], Production: [nothing] } }],
+  "Typesense runs out of memory": [{ prints: both(/^VmRSS:\s+\d+ kB$/m, /^\d+[MG]i$/m) }],
   "Search is behind": [{ runBy: "search.test.ts" }],
   "Backups are too old": [{ prints: { Production: [/ completed/, /nx-redis-backup/, /nx-typesense-backup/] } }],
   "A failed drill": [{ prints: { Production: [/^cronjob.batch\/nx-postgresql-drill|^nx-postgresql-drill/m] } }],

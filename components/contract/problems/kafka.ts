@@ -38,4 +38,9 @@ export const kafkaProblems = {
     link: "docs/on-call.md#consumer-lag",
     alert: "BanaKafkaConsumerLag",
   },
+  "messages-unread": {
+    headline: "A consumer group has unread messages and no members",
+    link: "docs/on-call.md#a-consumer-group-has-no-members",
+    alert: "BanaKafkaMessagesUnread",
+  },
 } as const satisfies ProblemKinds;

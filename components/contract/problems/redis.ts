@@ -26,6 +26,10 @@ export const redisProblems = {
     link: "docs/on-call.md#redis-refuses-writes",
     alert: "BanaRedisMemoryUsed",
   },
+  "redis-client-buffers": {
+    headline: "A client's buffers fill Redis's memory",
+    link: "docs/on-call.md#a-stalled-redis-client",
+  },
   "redis-shares-node": {
     headline: "Redis depends on one node or zone",
     link: "docs/on-call.md#pods-share-a-node",

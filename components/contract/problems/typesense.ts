@@ -11,4 +11,9 @@ export const typesenseProblems = {
     headline: "Typesense has no leader",
     link: "docs/on-call.md#typesense-without-a-leader",
   },
+  "typesense-memory": {
+    headline: "Typesense is running out of memory",
+    link: "docs/on-call.md#typesense-runs-out-of-memory",
+    alert: "BanaTypesenseMemoryUsed",
+  },
 } as const satisfies ProblemKinds;

@@ -116,6 +116,10 @@ export const redis = {
   /** Slots that a master serves, of 16384. `redis_cluster_state` would stay ok without some. */
   slots: `(max by (${layer}) (redis_cluster_slots_ok{${broker}}) or 0 * ${redisUp})`,
   memory: `redis_memory_used_bytes{${broker}} / redis_memory_max_bytes{${broker}}`,
+  /** The share of its keys that a node may evict; none for a node that evicts nothing. The exporter does not know their sizes. */
+  evictable:
+    `(sum by (${layer}, instance) (redis_db_keys_expiring{${broker}}) / sum by (${layer}, instance) (redis_db_keys{${broker}}) ` +
+    `and on (${layer}, instance) redis_instance_info{${broker}, maxmemory_policy=~"volatile-.+"})`,
   /** Refused commands a second, by error. A node that starts says CLUSTERDOWN for a moment, and in a rollout each does in turn. */
   refused:
     `sum by (${layer}, err) (rate(redis_errors_total{${broker}, err=~"OOM|NOREPLICAS|MISCONF|CLUSTERDOWN"}[2m]) unless ` +
@@ -141,6 +145,11 @@ const group = `${layer}, consumergroup`;
 const readyPods = (names: string) =>
   `sum by (${layer}) (kube_pod_status_ready{${broker}, pod=~"${names}", condition="true"})`;
 
+/** The partitions in which a group has not read up to these offsets. The exporter says -1 where a group has read nothing yet. */
+const notReadUpTo = (offsets: string) =>
+  `(max by (${group}, topic, partition) (kafka_consumergroup_current_offset{${broker}} >= 0) ` +
+  `< on (${layer}, topic, partition) group_left () max by (${layer}, topic, partition) (${offsets}))`;
+
 export const kafka = {
   offline: `${partitions} - (count by (${layer}) (kafka_topic_partition_leader{${broker}}) or 0 * ${partitions})`,
   /** Ready brokers. Without any, the exporter has no metrics either. */
@@ -160,6 +169,13 @@ export const kafka = {
   abandoned:
     `(max by (${group}) (max_over_time(kafka_consumergroup_members{${broker}}[1d])) == 0 ` +
     `unless on (${group}) changes(kafka_consumergroup_current_offset_sum{${broker}}[1d]) > 0)`,
+  withoutMembers: `max by (${group}) (kafka_consumergroup_members{${broker}}) == 0`,
+  /** The partitions in which a group has not read what was there so many seconds ago, of one topic or of all. */
+  unreadFor: (seconds: number, topic?: string) =>
+    notReadUpTo(
+      `last_over_time(kafka_topic_partition_current_offset{${broker}${topic === undefined ? "" : `, topic="${topic}"`}}[1h] offset ${seconds}s)`,
+    ),
+  deletedUnread: notReadUpTo(`kafka_topic_partition_oldest_offset{${broker}}`),
   messages: `sum by (${layer}, topic) (rate(kafka_topic_partition_current_offset{${broker}}[5m]))`,
   /** Ready controllers; the first three brokers of the StatefulSet are those. */
   controllers: readyPods("nx-kafka-[012]"),
@@ -174,6 +190,8 @@ export const kafka = {
 export const typesense = {
   healthy: `min by (${layer}) (probe_success{${ofSearch}})`,
   seconds: `max by (${layer}) (probe_duration_seconds{${ofSearch}})`,
+  /** Bytes of each server, from the kubelet. The working set would also count cached files, which the kernel can drop. */
+  memory: `max by (${layer}, pod) (container_memory_rss{${ofSearch}, pod=~"nx-typesense-[0-9]+", container="typesense"})`,
 };
 
 /** Both workers tell the same, unless one has lost the database: the other one knows better then. */

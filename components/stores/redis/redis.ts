@@ -86,7 +86,8 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
       ...durability(settings),
       ...transport.files,
       ...read("node", "rejoin.sh", "spread.sh", "tend.awk"),
-      ...read("admin", "take-over.sh", "check.sh", "check.awk", "configure.sh"),
+      ...read("admin", "take-over.sh", "check.sh", "check.awk", "evictable.lua", "disconnect.sh", "configure.sh"),
+      "memory-percent": `${args.settings.monitoring.alerts.redisMemory}\n`,
     };
     const guards = tls ? [switchingBus(args.api)] : [];
     const scripts = configMap(

@@ -1,5 +1,6 @@
 import type { TypesenseSettings } from "../../settings/index.ts";
-import type { Connection } from "../../contract/connection.ts";
+import { parseQuantity } from "../../settings/quantity.ts";
+import type { Check } from "../../contract/connection.ts";
 import { portName } from "../../contract/endpoint.ts";
 import { readFiles, type Files } from "../../kubernetes/objects/config-files.ts";
 import {
@@ -47,12 +48,26 @@ export const peerNames = (replicas: number): Files => ({
 
 const bash = (script: string) => ["bash", `${scripts}/${script}`];
 
-/** Any of several nodes sees what is wrong with the others. A single node has only its probes. */
-export const peersCheck: Connection["check"] = {
+/** Any of several nodes sees what is wrong with the others. */
+export const peersCheck: Check = {
   pod: `service/${typesense.name}`,
   container: "peers",
   command: bash("check.sh"),
 };
+
+/**
+ * All nodes hold the same data, so one stands for all. The script is an argument, because the server's container mounts no scripts,
+ * and a new mount would restart it.
+ */
+export const memoryCheck = ({ replicas, resources }: TypesenseSettings, percent: number): Check => ({
+  // kubectl would wait for a Service that has no pod.
+  pod: replicas > 1 ? `service/${typesense.name}` : `${typesense.name}-0`,
+  container: "typesense",
+  command: [
+    ...["bash", "-c", readFiles(import.meta.dirname, ["memory.sh"])["memory.sh"], "memory.sh"],
+    ...[parseQuantity(resources.limits.memory), percent].map(String),
+  ],
+});
 
 const podAddress: EnvironmentValue = { field: "status.podIP" };
 

@@ -12,7 +12,7 @@ import { backupDestination, type BackupContext } from "../common/context.ts";
 import { TypesenseBackups } from "./backup/typesense-backups.ts";
 import { schemeAt, typesense, urlAt } from "./endpoint.ts";
 import { exportTypesense } from "./exporter.ts";
-import { checkScript, key, peerNames, peersCheck, peerScripts, typesensePod } from "./pods.ts";
+import { checkScript, key, memoryCheck, peerNames, peersCheck, peerScripts, typesensePod } from "./pods.ts";
 import { typesenseTransport } from "./transport.ts";
 
 /** Typesense: one node, or several that replicate with Raft. Clients connect to `nx-typesense:8108`. */
@@ -94,7 +94,7 @@ export class Typesense extends pulumi.ComponentResource implements SearchStore {
         port,
         credential: { namespace, secret: key.secret, keys: { password: key.key }, header: "x-typesense-api-key" },
         ca: transport.ca,
-        ...(peers && { check: peersCheck }),
+        check: [...(peers ? [peersCheck] : []), memoryCheck(settings, args.settings.monitoring.alerts.typesenseMemory)],
       }),
     ];
     this.sharedVariables = {

@@ -25,6 +25,25 @@ export const redisCases: readonly Case[] = [
       [`redis_memory_max_bytes${broker('instance="a"')}`]: always(256),
     },
   },
+  ...(
+    [
+      ["volatile-lru", 900, false],
+      ["volatile-lru", 50, true],
+      ["noeviction", 900, true],
+    ] as const
+  ).map(([policy, expiring, fires]): Case => ({
+    alert: "BanaRedisMemoryUsed",
+    stack: "staging",
+    when: `a node with ${policy} is nearly full, and ${expiring} of 1000 keys have a time to live`,
+    fires,
+    series: {
+      [`redis_memory_used_bytes${broker('instance="a"')}`]: [100, 250],
+      [`redis_memory_max_bytes${broker('instance="a"')}`]: always(256),
+      [`redis_db_keys${broker('instance="a", db="db0"')}`]: always(1000),
+      [`redis_db_keys_expiring${broker('instance="a", db="db0"')}`]: always(expiring),
+      [`redis_instance_info${broker(`instance="a", maxmemory_policy="${policy}"`)}`]: always(1),
+    },
+  })),
   {
     alert: "BanaRedisRefusesWrites",
     stack: "staging",

@@ -54,6 +54,8 @@ export function describeRunbook(shape: Shape): void {
     await shell(commands.replace("--describe --all-groups", rewind));
     const { stdout } = await shell(commands);
     expect(stdout).toMatch(/^on-call +\S+ +0 +\d+ +\d+ +[1-9]\d* +- /m);
+    const deleted = await shell(commands.replace("--describe --all-groups", "--delete --group on-call"));
+    expect(deleted.stdout).toContain("was successful");
   });
 
   test("Too many connections: a session is found and terminated", async () => {

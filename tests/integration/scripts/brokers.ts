@@ -52,7 +52,7 @@ export class Brokers {
 
   /** @param files further ones of the ConfigMap */
   script(name: string, files: Files = {}) {
-    this.pod.mount("job", { ...scripts, ...files });
+    this.pod.mount("job", { ...scripts, "unread-hours": "24\n", ...files });
     return this.pod.run([name === "check.sh" ? "bash" : "sh", `/tmp/job/${name}`], {
       ...{ SCRIPTS: "/tmp/job", CREDENTIALS: "/tmp/credentials", PRIVATE: "/tmp", KAFKA_HOME: "/opt/kafka" },
       ...{ POD_NAME: "nx-kafka-0", MIN_IN_SYNC: "2", INTERNAL_PORT: String(this.#port) },

@@ -85,17 +85,17 @@ describe("a broker's replication", () => {
     [
       "a broker is away",
       { brokers: [0, 1], topics: { a: [whole, { replicas: all, inSync: [0, 1] }] } },
-      /^broker nx-kafka-2 is not in service.*\n1 partitions are not fully replicated yet/,
+      /^failure: \[kafka-broker-down\] broker nx-kafka-2 is not in service.*\nfailure: \[kafka-under-replicated\] 1 partitions are not fully replicated yet/,
     ],
     [
       "too few are in sync",
       { brokers: all, topics: { a: [whole], orders: [{ replicas: all, inSync: [0] }] } },
-      /^1 partitions have fewer than 2 replicas in sync, of the topics orders: writes with acks=all fail\n/,
+      /^failure: \[kafka-refuses-writes\] 1 partitions have fewer than 2 replicas in sync, of the topics orders: writes with acks=all fail\n/,
     ],
     [
       "a partition has no leader",
       { brokers: [0, 1], topics: { "nx-status": [{ replicas: [2], inSync: [] }] } },
-      /1 partitions have no leader, of the topics nx-status: they can neither be read nor written/,
+      /\[kafka-partitions-offline\] 1 partitions have no leader, of the topics nx-status: they can neither be read nor written/,
     ],
   ])("has problems or not: %s", async (_, cluster: Cluster, said) => {
     const answer = await ask("problems", metadata(cluster));

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "@jest/globals";
 import { spawnSync } from "node:child_process";
 import path from "node:path";
+import { isProblemCode } from "../../../components/contract/problems/index.ts";
 
 const script = path.resolve(import.meta.dirname, "../../../components/stores/redis/admin/check.awk");
 const host = (n: number) => `nx-redis-${String(n)}.headless`;
@@ -18,7 +19,7 @@ const view = (n: number, { id, flags = "master", master = "-", slots: held = "" 
 const master = (n: number) => view(n, { slots: slots[n] });
 const failing = (n: number) => view(n, { id: `old${String(n)}`, flags: "master,fail", slots: slots[n] });
 
-/** What the check prints about a cluster of these nodes. */
+/** The messages that the check prints about a cluster of these nodes. */
 function check(replicas: number, views: readonly string[], state = "ok", machines: readonly string[] = []): string[] {
   const names = Array.from({ length: 3 * (1 + replicas) }, (_, n) => `resolves ${host(n)} 10.0.0.${String(n)}`);
   names.push(...machines.map((machine, n) => `runs ${host(n)} ${machine}`));
@@ -32,7 +33,8 @@ function check(replicas: number, views: readonly string[], state = "ok", machine
   expect(stderr).toBe("");
   const problems = stdout.split("\n").filter((line) => line !== "");
   expect(status).toBe(problems.length > 0 ? 1 : 0);
-  return problems;
+  for (const line of problems) expect(isProblemCode(/^failure: \[(.+?)\] /.exec(line)?.[1] ?? line)).toBe(true);
+  return problems.map((line) => line.replace(/^.+?\] /, ""));
 }
 
 const three = [0, 1, 2].map(master);

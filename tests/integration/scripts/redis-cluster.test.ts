@@ -193,11 +193,13 @@ describe("three masters, one of them with a replica", () => {
     ["OOM", "maxmemory", "1", "pulumi up"],
     ["NOREPLICAS", "min-replicas-to-write", "5", "kubectl get pods"],
   ])("the check names a master that refuses writes with %s", async (error, parameter, value, command) => {
-    const refusals = async () => (await nodes.script(1, "check.sh")).output.match(/^\S+ refuses writes with .*/gm);
+    const refusals = async () => (await nodes.script(1, "check.sh")).output.match(/^.* refuses writes with .*/gm);
     const [, former = ""] = (await nodes.cli(2, "config", "get", parameter)).split("\n");
     await nodes.cli(2, "config", "set", parameter, value);
     expect(await refusals()).toEqual([
-      expect.stringMatching(`^nx-redis-2 refuses writes with ${error}, .*: ${command}`),
+      expect.stringMatching(
+        `^failure: \\[redis-refuses-commands\\] nx-redis-2 refuses writes with ${error}, .*: ${command}`,
+      ),
     ]);
     await nodes.cli(2, "config", "set", parameter, former);
     expect(await refusals()).toBeNull();
@@ -205,7 +207,9 @@ describe("three masters, one of them with a replica", () => {
 
   test("the check does not take a node that does not answer for lost volumes", async () => {
     await nodes.signal(3, "SIGKILL");
-    const output = expect.stringMatching(/^nx-redis-3 does not tell the state.*Connection refused.*\n$/);
+    const output = expect.stringMatching(
+      /^failure: \[redis-unhealthy\] nx-redis-3 does not tell the state.*Connection refused.*\n$/,
+    );
     expect(await nodes.script(3, "check.sh")).toEqual({ code: 1, output });
   });
 

@@ -11,7 +11,7 @@ import type { CommandResult } from "../../support/servers/server.ts";
 
 const component = path.resolve(import.meta.dirname, "../../../components/stores/redis");
 const port = 26379;
-const password = "secret";
+export const password = "secret";
 
 /** A node as CLUSTER NODES shows it. */
 export interface Seen {
@@ -52,6 +52,7 @@ export class RedisNodes {
     for (const entry of readdirSync(component, { recursive: true, withFileTypes: true }))
       if (entry.isFile()) cpSync(path.join(entry.parentPath, entry.name), path.join(this.#scripts, entry.name));
     this.declare(given);
+    writeFileSync(path.join(this.#scripts, "memory-percent"), "85\n");
     for (const name of ["credentials", "backup"]) mkdirSync(path.join(this.#folder, name));
     writeFileSync(path.join(this.#folder, "credentials", "REDIS_PASSWORD"), password);
     mkdirSync(path.join(this.#folder, "bin"));
@@ -180,8 +181,9 @@ export class RedisNodes {
   }
 
   /** Runs a script of the component as that node, or as a Job. */
-  async script(n: number, name: string, variables: NodeJS.ProcessEnv = {}): Promise<CommandResult> {
-    return this.#run(n, ["sh", path.join(this.#scripts, name)], variables);
+  async script(n: number, line: string, variables: NodeJS.ProcessEnv = {}): Promise<CommandResult> {
+    const [name = "", ...args] = line.split(" ");
+    return this.#run(n, ["sh", path.join(this.#scripts, name), ...args], variables);
   }
 
   /** Starts a script as a Job, and returns a function that kills all of its processes. */

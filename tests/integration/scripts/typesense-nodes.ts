@@ -17,16 +17,19 @@ const ports = { api: 8108, peering: 8107, snapshots: 8109 };
 export class TypesenseNodes {
   readonly #folder = mkdtempSync(path.join(tmpdir(), "bana-typesense-"));
   readonly #processes: ChildProcess[] = [];
+  readonly #network: string;
   #rclone = "";
 
-  constructor() {
+  /** @param network third byte of the addresses, which differs for files that run side by side */
+  constructor(network = 11) {
+    this.#network = `127.0.${String(network)}`;
     cpSync(component, path.join(this.#folder, "scripts"), { recursive: true });
     cpSync(path.join(component, "../http.sh"), path.join(this.#folder, "scripts/http.sh"));
     mkdirSync(this.#copy);
   }
 
   address(n: number): string {
-    return `127.0.11.${String(n + 1)}`;
+    return `${this.#network}.${String(n + 1)}`;
   }
 
   get #copy(): string {

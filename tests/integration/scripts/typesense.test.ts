@@ -213,13 +213,17 @@ describe("the check", () => {
 
   test("says that nodes which are enough for an election have no leader yet", async () => {
     await restarted({}, {}, {});
-    expect((await run("check.sh", 0)).output).toMatch(/^no node leads: .*Enough nodes answer to elect one/);
+    expect((await run("check.sh", 0)).output).toMatch(
+      /^failure: \[typesense-no-leader\] no node leads: .*Enough nodes answer to elect one/,
+    );
   });
 
   test("names a node that stopped after a storage error, and does not count on it for an election", async () => {
     await restarted({}, { failed: true }, { failed: true });
     const { output } = await run("check.sh", 0);
-    expect(output).toMatch(/^ts-1 has stopped after a storage error.*kubectl delete pod --namespace nx-search ts-1$/m);
+    expect(output).toMatch(
+      /^failure: \[typesense-unhealthy\] ts-1 has stopped after a storage error.*kubectl delete pod --namespace nx-search ts-1$/m,
+    );
     expect(output).toContain("1 of 3 nodes answer and have data");
   });
 
@@ -228,9 +232,13 @@ describe("the check", () => {
     const { code, output } = await run("check.sh", 0);
     expect(code).toBe(1);
     expect(output.trim().split("\n")).toEqual([
-      expect.stringMatching(/^ts-1 does not answer\. See why: kubectl logs --namespace nx-search ts-1 /),
-      expect.stringMatching(/^ts-2 has no data: its volume is new or was lost/),
-      expect.stringMatching(/^no node leads: nothing can be written\. 1 of 3 nodes answer and have data/),
+      expect.stringMatching(
+        /^failure: \[typesense-unhealthy\] ts-1 does not answer\. See why: kubectl logs --namespace nx-search ts-1 /,
+      ),
+      expect.stringMatching(/^failure: \[typesense-unhealthy\] ts-2 has no data: its volume is new or was lost/),
+      expect.stringMatching(
+        /^failure: \[typesense-no-leader\] no node leads: nothing can be written\. 1 of 3 nodes answer and have data/,
+      ),
     ]);
   });
 });

@@ -11,8 +11,11 @@ metadata:
   name: bana:prometheus
 rules:
   - apiGroups: [""]
-    resources: [endpoints, pods, services]
+    resources: [endpoints, nodes, pods, services]
     verbs: [get, list, watch]
+  - apiGroups: [""]
+    resources: [nodes/proxy]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -39,7 +42,8 @@ spec:
   podMonitorNamespaceSelector: {}
   ruleSelector: {}
   ruleNamespaceSelector: {}
-  # For targets that are found by annotations of their Service, as in the configuration of Prometheus' own Helm chart.
+  # For targets that are found by annotations of their Service, as in the configuration of Prometheus' own Helm chart, and for
+  # the kubelets.
   additionalScrapeConfigs: { name: annotated-services, key: scrape.yaml }
   alerting:
     alertmanagers:
@@ -85,3 +89,16 @@ stringData:
           regex: __meta_kubernetes_service_annotation_prometheus_io_param_(.+)
           replacement: __param_$1
         - { source_labels: [__meta_kubernetes_namespace], target_label: namespace }
+    # The containers' memory, through the API server.
+    - job_name: cadvisor
+      kubernetes_sd_configs: [{ role: node }]
+      scheme: https
+      tls_config: { ca_file: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt }
+      authorization: { credentials_file: /var/run/secrets/kubernetes.io/serviceaccount/token }
+      relabel_configs:
+        - { target_label: __address__, replacement: "kubernetes.default.svc:443" }
+        - source_labels: [__meta_kubernetes_node_name]
+          replacement: /api/v1/nodes/$1/proxy/metrics/cadvisor
+          target_label: __metrics_path__
+      metric_relabel_configs:
+        - { source_labels: [__name__], action: keep, regex: container_memory_rss }

@@ -3,18 +3,9 @@ import { usesSearch } from "../../../settings/search.ts";
 import { usesBarmanCloud, usesCertManager, usesCloudNativePg, usesStrimzi } from "../../operators/installed.ts";
 import { redisBackup } from "../../../stores/redis/endpoint.ts";
 import { typesenseBackup } from "../../../stores/typesense/endpoint.ts";
-import { jobBackupAge, kafka, layer, missing, ours, postgresqlInUse, typesense, volumes } from "../signals.ts";
+import { jobBackupAge, kafka, layer, missing, ours, postgresqlInUse, volumes } from "../signals.ts";
 import { expiryWarningDays } from "../../../contract/tls.ts";
 import type { Alert } from "./alert.ts";
-
-const typesenseAlert: Alert = {
-  name: "BanaTypesenseDown",
-  summary: "Typesense is not healthy: searches fail",
-  expr: `${typesense.healthy} == 0`,
-  for: "2m",
-  severity: "critical",
-  command: "kubectl --namespace nx-search get pods --output wide",
-};
 
 /** The age of each store's last backup, and the hours that it may have. */
 function backupAges(settings: Settings): readonly (readonly [age: string, hours: number])[] {
@@ -95,7 +86,6 @@ export function commonAlerts(settings: Settings, tlsExpires?: string): readonly 
   const ages = backupAges(settings);
   const ends = certificates(settings, tlsExpires);
   return [
-    typesenseAlert,
     ...(ages.length > 0 ? [backupAlert(ages)] : []),
     {
       name: "BanaVolumeFull",

@@ -15,6 +15,19 @@ const ownMinimum = ({ kafka }: Settings): ReadonlyMap<string, number> =>
     }),
   );
 
+/**
+ * The partitions whose unread messages have waited too long. The exporter does not know the retentions, so a topic with a short one
+ * that the settings do not declare counts only when Kafka has deleted messages.
+ */
+function overdue({ kafka, monitoring }: Settings): string {
+  const seconds = Math.min(monitoring.alerts.unreadHours, kafka.retentionHours / 2) * 3600;
+  const sooner = Object.entries(kafka.topics).flatMap(([topic, { config }]) => {
+    const half = Math.ceil(Number(config["retention.ms"]) / 2000);
+    return half > 0 && half < seconds && config["cleanup.policy"] !== "compact" ? [signals.unreadFor(half, topic)] : [];
+  });
+  return [signals.unreadFor(seconds), ...sooner, signals.deletedUnread].join(" or ");
+}
+
 export const kafkaAlerts = (settings: Settings): readonly Alert[] => [
   {
     name: "BanaKafkaPartitionsOffline",
@@ -47,6 +60,17 @@ export const kafkaAlerts = (settings: Settings): readonly Alert[] => [
       `${signals.lag} > ${settings.monitoring.alerts.consumerLag} ` +
       `unless on (${layer}, consumergroup) ${signals.abandoned}`,
     for: "15m",
+    severity: "warning",
+    command: "kubectl --namespace nx-backend get pods",
+  },
+  {
+    name: "BanaKafkaMessagesUnread",
+    summary:
+      "Consumer group {{ $labels.consumergroup }} has no members, and its {{ $value }} unread messages in topic {{ $labels.topic }} can expire",
+    expr:
+      `${signals.lag} > 0 and on (${layer}, consumergroup) ${signals.withoutMembers} ` +
+      `and on (${layer}, consumergroup, topic) (${overdue(settings)})`,
+    for: "10m",
     severity: "warning",
     command: "kubectl --namespace nx-backend get pods",
   },

@@ -1,5 +1,5 @@
 import type { Settings } from "../../../settings/index.ts";
-import { redis as signals } from "../signals.ts";
+import { layer, redis as signals } from "../signals.ts";
 import type { Alert } from "./alert.ts";
 
 const check = "kubectl --namespace nx-broker exec service/nx-redis -- sh /scripts/check.sh";
@@ -24,12 +24,13 @@ export const redisAlerts = ({ redis, monitoring }: Settings): readonly Alert[] =
   {
     name: "BanaRedisMemoryUsed",
     summary: "A Redis node uses {{ $value | humanizePercentage }} of its memory: when it is full, it refuses writes",
-    expr: `${signals.memory} > ${monitoring.alerts.redisMemory / 100}`,
+    // A cache is full by design while it has enough keys to evict.
+    expr:
+      `${signals.memory} > ${monitoring.alerts.redisMemory / 100} ` +
+      `unless on (${layer}, instance) ${signals.evictable} > ${(100 - monitoring.alerts.redisMemory) / 100}`,
     for: "10m",
     severity: "warning",
-    command:
-      "kubectl --namespace nx-broker exec service/nx-redis -- " +
-      "sh -c 'REDISCLI_AUTH=$(cat /credentials/REDIS_PASSWORD) redis-cli -p $PORT ${TLS_CA:+--tls --cacert $TLS_CA} info memory'",
+    command: check,
   },
   ...(redis.replicasPerMaster > 0
     ? ([

@@ -9,6 +9,7 @@ import { placementAlerts } from "./placement.ts";
 import { postgresqlAlerts } from "./postgresql.ts";
 import { redisAlerts } from "./redis.ts";
 import { searchAlerts } from "./search.ts";
+import { typesenseAlerts } from "./typesense.ts";
 
 /** The alerts that a stack's settings give it, those that are off included. */
 export const alertsOf = (settings: Settings, tlsExpires?: string): readonly Alert[] => [
@@ -16,7 +17,7 @@ export const alertsOf = (settings: Settings, tlsExpires?: string): readonly Aler
     postgresql: postgresqlAlerts(settings),
     redis: redisAlerts(settings),
     kafka: kafkaAlerts(settings),
-    typesense: searchAlerts(settings),
+    typesense: [...typesenseAlerts(settings), ...searchAlerts(settings)],
   }),
   ...placementAlerts(settings),
   ...operatorAlerts(settings),

@@ -1,26 +1,55 @@
 #!/bin/bash
 # Prints each problem of the cluster, as the broker in this pod sees it, on a line of its own with its fix, and exits 1 if
-# there is any.
+# one is a failure.
 set -eu
 
-problems=0
-if ! timeout 15 bash "$SCRIPTS/quorum.sh" 127.0.0.1 >/dev/null 2>&1; then
-  problems=1
-  echo "no controller leads: topics, users and offsets cannot change. Two of the nodes nx-kafka-0, 1 and 2 must run with" \
-    "their volumes. See why they do not: kubectl logs --namespace nx-broker nx-kafka-0 --all-containers --tail 20." \
-    'If two of their volumes are lost: docs/lost-volumes.md'
-fi
-timeout 15 bash "$SCRIPTS/replication.sh" problems || problems=1
-if [ -e "$SCRIPTS/client-acls" ] && [ "$problems" -eq 0 ]; then
+check_groups() {
+  local folder found
+  folder=$(mktemp -d)
+  if found=$(LC_ALL=C timeout 20 awk -v first="localhost $INTERNAL_PORT" -v now="$(date +%s)" \
+    -v hours="$(<"$SCRIPTS/unread-hours")" -v request_file="$folder/request" \
+    -f "$SCRIPTS/protocol.awk" -f "$SCRIPTS/unread.awk" 2>"$folder/errors"); then
+    [ -z "$found" ] || echo "$found"
+  else
+    # OpenSSL also reports each connection that succeeds.
+    found=$(grep -v -e '^Connecting to' -e SSL_get_servername "$folder/errors" | head -n 1)
+    echo "warning: [check-failed] the consumer groups could not be checked: ${found:-no answer in 20 seconds}"
+  fi
+  rm -r "$folder"
+}
+
+check_rights() {
+  local acls
   # The tool shares the container's memory with the broker.
   if ! acls=$(KAFKA_HEAP_OPTS=-Xmx64m KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1' KAFKA_OPTS='' KAFKA_LOG4J_OPTS='' \
     KAFKA_HOME=/opt/kafka BOOTSTRAP="127.0.0.1:${TOOLS_PORT:-$INTERNAL_PORT}" timeout 25 sh "$SCRIPTS/tool.sh" acls --list --topic '*' 2>&1); then
     problems=1
-    echo "the ACLs of kafka.enforceClientRights cannot be listed: $(echo "${acls:-no answer}" | head -n 1)"
+    echo "failure: [kafka-rights-not-enforced] the ACLs of kafka.enforceClientRights cannot be listed: $(echo "${acls:-no answer}" | head -n 1)"
   elif [[ $acls != *principal=* || $acls == *'principal=User:*,'* ]]; then
     problems=1
-    echo "every login may use all topics, despite kafka.enforceClientRights. Apply the ACLs again:" \
+    echo "failure: [kafka-rights-not-enforced] every login may use all topics, despite kafka.enforceClientRights. Apply the ACLs again:" \
       "kubectl delete job --namespace nx-broker nx-kafka-acls --ignore-not-found && pulumi up --refresh --run-program"
   fi
+}
+
+problems=0
+if ! timeout 15 bash "$SCRIPTS/quorum.sh" 127.0.0.1 >/dev/null 2>&1; then
+  problems=1
+  echo "failure: [kafka-no-controller] no controller leads: topics, users and offsets cannot change. Two of the nodes nx-kafka-0, 1" \
+    "and 2 must run with their volumes. See why they do not: kubectl logs --namespace nx-broker nx-kafka-0 --all-containers --tail 20." \
+    'If two of their volumes are lost: docs/lost-volumes.md'
+fi
+if ! partitions=$(timeout 15 bash "$SCRIPTS/replication.sh" problems 2>&1); then
+  problems=1
+  [[ $partitions == failure:* ]] || partitions="failure: [kafka-unhealthy] $POD_NAME does not tell the state of the partitions: $(
+    echo "${partitions:-no answer}" | head -n 1
+  ). See why: kubectl logs --namespace nx-broker $POD_NAME --all-containers --tail 20"
+  echo "$partitions"
+fi
+if [ "$problems" -eq 0 ]; then
+  # Side by side, because `npm run status` waits only 30 seconds.
+  check_groups &
+  [ ! -e "$SCRIPTS/client-acls" ] || check_rights
+  wait
 fi
 exit $problems

@@ -38,7 +38,15 @@ import { hosts, kafkaTransport } from "./transport.ts";
 /** A change restarts the brokers. */
 const brokerFiles = ["init.sh", "quorum.sh", "replication.sh", "stop.sh", "log4j2.yaml"] as const;
 /** What Jobs run, and what `npm run status` asks. */
-const otherFiles = ["tool.sh", "users.sh", "topics.sh", "check.sh"] as const;
+const otherFiles = [
+  "tool.sh",
+  "users.sh",
+  "topics.sh",
+  "check.sh",
+  "request.sh",
+  "protocol.awk",
+  "unread.awk",
+] as const;
 
 const jobScripts = (name: string) => readFiles(import.meta.dirname, [name, "tool.sh"]);
 
@@ -80,7 +88,11 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
       ...readFiles(import.meta.dirname, brokerFiles),
       "server.properties": commonProperties(settings),
     };
-    const others = { ...readFiles(import.meta.dirname, otherFiles), ...transport.files };
+    const others = {
+      ...readFiles(import.meta.dirname, otherFiles),
+      ...transport.files,
+      "unread-hours": `${args.settings.monitoring.alerts.unreadHours}\n`,
+    };
     const logins = this.#users.map(({ username }) => username);
     const acls = settings.enforceClientRights && {
       ...jobScripts("acls.sh"),

@@ -70,6 +70,7 @@ head -c "$size" <&3 | od -An -v -tu1 -w128 | awk -v question="$question" -v node
     }
     return text_
   }
+  function fail(code, message) { print "failure: [" code "] " message; failed = 1 }
   BEGIN {
     int32() # correlation
     for (brokers = int32(); brokers > 0; brokers--) {
@@ -96,13 +97,15 @@ head -c "$size" <&3 | od -An -v -tu1 -w128 | awk -v question="$question" -v node
       }
     }
     if (question == "problems") {
-      for (id in missing) print "broker nx-kafka-" id " is not in service. See why: kubectl logs --namespace nx-broker nx-kafka-" \
-        id " --all-containers --tail 20"
-      if (offline) print offline " partitions have no leader, of the topics" names(offline_in) ": they can neither be read nor written. " \
-        "Bring back the brokers that have them"
-      if (few) print few " partitions have fewer than " least " replicas in sync, of the topics" names(few_in) ": writes with acks=all fail"
-      if (under) print under " partitions are not fully replicated yet: brokers that come back catch up by themselves"
-      exit (under || offline)
+      for (id in missing) fail("kafka-broker-down", "broker nx-kafka-" id " is not in service. " \
+        "See why: kubectl logs --namespace nx-broker nx-kafka-" id " --all-containers --tail 20")
+      if (offline) fail("kafka-partitions-offline", offline " partitions have no leader, of the topics" names(offline_in) \
+        ": they can neither be read nor written. Bring back the brokers that have them")
+      if (few) fail("kafka-refuses-writes", few " partitions have fewer than " least " replicas in sync, of the topics" \
+        names(few_in) ": writes with acks=all fail")
+      if (under) fail("kafka-under-replicated", under " partitions are not fully replicated yet: " \
+        "brokers that come back catch up by themselves")
+      exit failed
     }
     if (question == "caught-up" && !registered) { print "not in service"; exit 1 }
     if (question == "caught-up" && lagging) { print lagging " partitions are not in sync"; exit 1 }

@@ -66,11 +66,25 @@ promote() {
   done
 }
 
-# across COMMAND ARGUMENTS: runs one of redis-cli's commands for a whole cluster.
-across() {
+# across COMMAND ARGUMENTS: runs one of redis-cli's commands for a whole cluster, which move keys. A master receives a key as
+# one command of an ordinary client, so maxmemory-clients is lifted meanwhile: it would refuse a larger key.
+across() (
+  limits=''
+  trap 'for limit in $limits; do order "${limit%=*}" config set maxmemory-clients "${limit#*=}" || :; done' EXIT
+  trap 'exit 143' TERM INT
+  number=0
+  for host in $(cat "$scripts/hosts"); do
+    limit=$(node "$(address "$host")" config get maxmemory-clients | tail -n 1)
+    case $limit in [1-9]*)
+      limits="$limits $number=$limit"
+      order "$number" config set maxmemory-clients 0 || exit 1
+      ;;
+    esac
+    number=$((number + 1))
+  done
   log "redis-cli --cluster $*"
   ask_within '' --cluster "$@" --cluster-yes </dev/null
-}
+)
 
 # carry_out STEPS: fails if a node refused one of them.
 carry_out() {

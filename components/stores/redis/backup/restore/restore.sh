@@ -200,8 +200,8 @@ write_batch() {
     sleep 0.2
   done
   outcome="The restore is incomplete. When npm run status shows Redis as ready, repeat the command with --into-existing"
-  # WAIT keeps the replicas' output buffers at one batch.
-  answer=$({ batch && echo "WAIT $(echo "$info" | grep -c state=online) 20000"; } |
+  # WAIT keeps the replicas' output buffers at one batch. An element cannot be divided, so it may exceed maxmemory-clients.
+  answer=$({ echo 'CLIENT NO-EVICT on' && batch && echo "WAIT $(echo "$info" | grep -c state=online) 20000"; } |
     ask_within '' -h "$ip" --pipe --pipe-timeout 60 2>&1 >/dev/null) || case $answer in
     *OOM*) filled_up "refuses writes" ;;
     *) give_up "keys could not be written to $ip: $(echo "$answer" | head -n 1)" ;;

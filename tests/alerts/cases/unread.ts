@@ -1,0 +1,51 @@
+import { always, broker, type Case, type Values } from "../case.ts";
+
+interface Group {
+  readonly members?: Values;
+  readonly position?: Values;
+  readonly oldest?: Values;
+  readonly end?: Values;
+}
+
+/** By default, a group without members has read 100 of the 1,000 messages of the topic. */
+function series({ members = always(0), position = always(100), oldest = always(0), end = always(1000) }: Group) {
+  const partition = 'partition="0", topic="refunds"';
+  const ofGroup = broker(`consumergroup="accounting", ${partition}`);
+  return {
+    [`kafka_consumergroup_members${broker('consumergroup="accounting"')}`]: members,
+    [`kafka_consumergroup_current_offset${ofGroup}`]: position,
+    [`kafka_consumergroup_lag${ofGroup}`]: always(900),
+    [`kafka_topic_partition_oldest_offset${broker(partition)}`]: oldest,
+    [`kafka_topic_partition_current_offset${broker(partition)}`]: end,
+  };
+}
+
+const alert = "BanaKafkaMessagesUnread";
+/** The consumer stops after ten minutes, and stays away for up to 30 hours. */
+const stops = { samples: "1x19 0x3620" };
+
+export const unreadCases: readonly Case[] = [
+  { alert, stack: "staging", when: "messages wait for over a day", hours: 25, series: series({ members: stops }) },
+  { alert, stack: "staging", when: "messages wait for a night", hours: 20, fires: false, series: series({}) },
+  {
+    alert,
+    stack: "topics",
+    when: "messages wait for over half of a declared retention of two hours",
+    hours: 1.5,
+    series: series({ members: [1, 0] }),
+  },
+  {
+    alert,
+    stack: "staging",
+    when: "messages were deleted unread",
+    series: series({ members: [1, 0], oldest: always(1000) }),
+  },
+  {
+    alert,
+    stack: "topics",
+    when: "a reader without membership keeps up",
+    hours: 3,
+    fires: false,
+    series: series({ position: { samples: "0+100x400" }, end: { samples: "900+100x400" } }),
+  },
+];

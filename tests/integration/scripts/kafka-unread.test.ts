@@ -1,0 +1,87 @@
+/** Consumer groups without members, as the brokers' check sees them. */
+import { afterAll, beforeAll, expect, test } from "@jest/globals";
+import { kafka } from "../../../tools/local/images/kafka.ts";
+import { eventually } from "../../support/eventually.ts";
+import { settingsWith } from "../../support/preflight.ts";
+import { Brokers } from "./brokers.ts";
+import { Container } from "./container.ts";
+
+const config = { "offsets.topic.num.partitions": 3, "log.retention.check.interval.ms": 1000 };
+const minutes = 60_000;
+let brokers: Brokers;
+
+async function tool(line: string): Promise<void> {
+  expect(await brokers.tool(line).ended).toMatchObject({ code: 0 });
+}
+
+/** Creates a topic with 1,000 messages, of which the group of the same name has read 100. */
+async function leaveUnread(topic: string, options: string, group = topic): Promise<void> {
+  await tool(`topics --create --partitions 1 --topic ${topic} ${options}`.trim());
+  await tool(`verifiable-producer --topic ${topic} --max-messages 1000`);
+  await tool(`consumer-groups --group ${group} --topic ${topic} --reset-offsets --to-offset 100 --execute`);
+}
+
+/** The lines of the check that name the group. It must not fail, nor print anything but such warnings. */
+async function warnings(group: string, hours = 24): Promise<string[]> {
+  const { code, output } = await brokers.script("check.sh", { "unread-hours": `${hours}\n` });
+  expect({ code, output }).toEqual({
+    code: 0,
+    output: expect.stringMatching(/^(warning: \[messages-unread\] .*\n)*$/),
+  });
+  return output.split("\n").filter((line) => line.includes(`group ${group} has no members`));
+}
+
+const eventuallyWarns = async (group: string, text: string) =>
+  eventually(async () => expect(await warnings(group)).toEqual([expect.stringContaining(text)]), { timeout: 180 });
+const alter = (topic: string, entry: string) => tool(`configs --alter --topic ${topic} --add-config ${entry}`);
+
+beforeAll(async () => {
+  brokers = new Brokers(await Container.of(kafka), 25540);
+  await brokers.start(settingsWith({ kafka: { config } }).kafka, ["nx.local"]);
+}, 15 * minutes);
+afterAll(() => brokers.pod.remove());
+
+test(
+  "a group is reported once its messages have waited too long, and until a consumer joins",
+  async () => {
+    // Only one broker has this partition.
+    await leaveUnread("orders", "--replication-factor 1");
+    expect(await warnings("orders")).toEqual([]);
+    await eventually(async () =>
+      expect(await warnings("orders", 0)).toEqual([
+        expect.stringMatching(/In the topic orders, 900 messages are unread, .* deletes them after 7 days\. Start/),
+      ]),
+    );
+    const consumer = brokers.tool("verifiable-consumer --topic orders --group-id orders");
+    await eventually(async () => expect(await warnings("orders", 0)).toEqual([]), { timeout: 180 });
+    await eventually(() => expect(consumer.output()).toMatch(/offsets_committed.*"offset":1000/), { timeout: 180 });
+    await consumer.stop();
+    expect(await warnings("orders", 0)).toEqual([]);
+  },
+  10 * minutes,
+);
+
+test(
+  "with a short retention, a group is reported before and after its messages expire, and the printed command ends that",
+  async () => {
+    await leaveUnread("refunds", "");
+    await alter("refunds", "retention.ms=120000");
+    await eventuallyWarns("refunds", "900 messages are unread, some for more than 60 seconds");
+    await alter("refunds", "retention.ms=1000");
+    await eventuallyWarns("refunds", "900 messages were deleted unread, and 0 are left to read");
+    const [line = ""] = await warnings("refunds");
+    await tool(`consumer-groups ${line.replace(/.*kafka-consumer-groups.sh --bootstrap-server \S+ /, "")}`);
+    expect(await warnings("refunds")).toEqual([]);
+  },
+  10 * minutes,
+);
+
+test(
+  "young messages are reported if the partition's size is about to delete them, and an odd name gets no command",
+  async () => {
+    await leaveUnread("clicks", "--config retention.bytes=12000", 'a";$(id)');
+    await eventuallyWarns('"a?;$(id)"', "over half of a partition's retention.bytes");
+    expect(await warnings('"a?;$(id)"')).toEqual([expect.not.stringContaining("kubectl")]);
+  },
+  10 * minutes,
+);

@@ -1,7 +1,7 @@
 import { isPlainObject, secretSignature } from "../kubernetes/properties.ts";
 import { readText } from "./encoding.ts";
 
-export interface State {
+interface State {
   /** Without the objects that the stack only reads: it cannot repair them, and a preview hides them from policies too. */
   readonly content: object;
   readonly isEmpty: boolean;

@@ -5,7 +5,7 @@ import { redacted } from "../kubernetes/properties.ts";
 import type { Analysis, ReportedFinding } from "./analyze.ts";
 
 /** What the text and the Markdown report show. */
-export interface Summary {
+interface Summary {
   readonly verdict: string;
   /** Totals; the first row of each is its header. */
   readonly tables: readonly (readonly (readonly string[])[])[];

@@ -12,7 +12,7 @@ const form = /^until (\d{4}-\d{2}-\d{2}) because (?=\S)(.+)$/s;
 /** The required form, for messages. */
 export const annotationForm = '"until YYYY-MM-DD because REASON"';
 
-export interface ExemptionAnnotation {
+interface ExemptionAnnotation {
   /** The policy or control to exempt from. */
   readonly control: string;
   readonly path: string;
@@ -20,7 +20,7 @@ export interface ExemptionAnnotation {
 }
 
 /** The content of an annotation at a point in time. It is valid until the end of its day in UTC. */
-export type Statement =
+type Statement =
   | { readonly state: "valid" | "expired"; readonly until: string; readonly reason: string }
   | { readonly state: "malformed" | "unknown" };
 
@@ -33,7 +33,7 @@ export function annotationsOf({ value }: Pick<Subject, "value">): readonly Exemp
 }
 
 /** The exemption annotations of an object for these controls. */
-export function annotationsFor(
+function annotationsFor(
   { value }: Pick<Subject, "value">,
   controls: readonly string[],
 ): readonly ExemptionAnnotation[] {
@@ -72,7 +72,7 @@ export function hasExpiredAnnotation(subject: Subject, controls: readonly string
   );
 }
 
-export interface Remark {
+interface Remark {
   readonly text: string;
   /** The annotation is unknown and may exempt the finding. */
   readonly isUndetermined: boolean;

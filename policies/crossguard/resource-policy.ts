@@ -6,7 +6,7 @@ import type { SharedExemptions } from "./shared-exemptions.ts";
 import { Reporter, type PolicyFacts } from "./report.ts";
 import type { Settings } from "./settings.ts";
 
-export interface ObjectPolicy<T extends Settings> extends PolicyFacts, Omit<Policy, keyof PolicyFacts> {
+interface ObjectPolicy<T extends Settings> extends PolicyFacts, Omit<Policy, keyof PolicyFacts> {
   /** Whether the policy checks an object. */
   readonly applies: (object: KubernetesObject) => boolean;
   readonly validate: (object: KubernetesObject, reporter: Reporter<T>) => void;

@@ -8,7 +8,7 @@ import type { SharedExemptions } from "./shared-exemptions.ts";
 import { Reporter, type PolicyFacts } from "./report.ts";
 import type { Settings } from "./settings.ts";
 
-export interface ObjectsPolicy<T extends Settings> extends PolicyFacts, Omit<Policy, keyof PolicyFacts> {
+interface ObjectsPolicy<T extends Settings> extends PolicyFacts, Omit<Policy, keyof PolicyFacts> {
   readonly validate: (
     objects: readonly KubernetesObject[],
     reporter: Reporter<T>,

@@ -46,7 +46,7 @@ export interface AddressPeer extends CidrBlock {
 }
 
 /** An unknown peer. */
-export interface UnknownPeer {
+interface UnknownPeer {
   readonly path: string;
   readonly isIncomplete: true;
 }

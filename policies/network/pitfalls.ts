@@ -9,7 +9,7 @@ import { requiredValue, selectsAll, showSelector } from "./selector.ts";
 import { showRule } from "./show.ts";
 
 /** Selectors that mean something else than they appear to, or may, depending on unknown values. */
-export interface Pitfall {
+interface Pitfall {
   /** Undefined if it is not certain. */
   readonly found?: { readonly message: string; readonly fix: string; readonly values?: readonly string[] };
   /** Peers that match other pods than intended. Other rules do not report the consequences. */

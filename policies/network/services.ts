@@ -37,7 +37,7 @@ function readExposure(spec: KubernetesObject["value"]): Verdict {
   return type.isUnknown || addresses.isUnknown ? "maybe" : "no";
 }
 
-export interface ServicePortMistake {
+interface ServicePortMistake {
   readonly service: Service;
   /** The port on which the pods listen instead. */
   readonly target: number;

@@ -33,7 +33,7 @@ export interface Violation {
   readonly containers: readonly Container[];
 }
 
-export interface Field {
+interface Field {
   readonly path: string;
   /** The current value. */
   readonly value: string;
@@ -78,7 +78,7 @@ export function setters(podSets: boolean, containers: readonly Container[]): str
 }
 
 /** The security context of the pod or of a container, with its path. */
-export interface Place {
+interface Place {
   readonly context: SecurityContext;
   readonly path: string;
   readonly container: Container | undefined;

@@ -40,7 +40,7 @@ export interface ContainerSecurityContext extends SecurityContext {
   readonly droppedCapabilities: readonly string[];
 }
 
-export interface SELinuxOptions {
+interface SELinuxOptions {
   readonly type: string;
   readonly user: string;
   readonly role: string;

@@ -9,7 +9,7 @@ import { readPod } from "./read-pod.ts";
 import { standardOf, type PodSecuritySettings } from "./standard.ts";
 
 /** A missing field, and the value that satisfies a control. */
-export interface Remedy {
+interface Remedy {
   readonly control: string;
   readonly holder: Value;
   readonly key: string;

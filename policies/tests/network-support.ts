@@ -151,7 +151,7 @@ export const dnsRule = {
   ],
 };
 
-export function allowDns(at: string): Resource {
+function allowDns(at: string): Resource {
   return policy(at, "allow-dns", { policyTypes: ["Egress"], egress: [dnsRule] });
 }
 

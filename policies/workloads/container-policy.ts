@@ -19,7 +19,7 @@ export interface Problem extends Pick<Occurrence, "isWithin" | "matchesSpelling"
   readonly text: (values: readonly string[]) => string;
 }
 
-export interface ContainerPolicy<T extends Settings> extends Omit<Policy, "configSchema"> {
+interface ContainerPolicy<T extends Settings> extends Omit<Policy, "configSchema"> {
   readonly ownSettings?: PolicyFacts["configSchema"]["properties"];
   /** The objects to check. @default all that create pods */
   readonly applies?: (object: KubernetesObject) => boolean;

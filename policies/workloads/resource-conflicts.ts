@@ -15,7 +15,7 @@ export function readResources(holder: Value): Resources {
   return { requests: readAmounts(resources.get("requests")), limits: readAmounts(resources.get("limits")) };
 }
 
-export interface Conflict {
+interface Conflict {
   /** For exemptions and baselines, for example `requests.memory above limits`. */
   readonly value: string;
   readonly text: string;

@@ -3,7 +3,7 @@ import { title, type KubernetesObject, type Resource } from "../kubernetes/objec
 import type { Value } from "../kubernetes/value.ts";
 
 /** Whether the token of a ServiceAccount is mounted into pods that do not set automountServiceAccountToken. */
-export interface TokenAnswer {
+interface TokenAnswer {
   readonly mounts: boolean | "unknown";
   /** The ServiceAccounts that determine it. */
   readonly accounts: readonly string[];

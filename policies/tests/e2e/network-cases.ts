@@ -2,7 +2,7 @@ import { app, dnsRule, peer, tcp } from "../network-support.ts";
 import type { Json } from "../support.ts";
 
 /** Policies that apply together, with their namespaces. */
-export type NetworkCase = readonly [title: string, ...policies: { readonly at: string; readonly spec: Json }[]];
+type NetworkCase = readonly [title: string, ...policies: { readonly at: string; readonly spec: Json }[]];
 
 const labelled = (key: string, value: string) => ({ podSelector: { matchLabels: { [key]: value } } });
 const expressions = (...matchExpressions: Json[]) => ({ matchExpressions });

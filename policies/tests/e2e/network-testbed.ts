@@ -25,7 +25,7 @@ export interface Pod {
   readonly hostNetwork: boolean;
 }
 
-export type DnsProtocol = "TCP" | "UDP";
+type DnsProtocol = "TCP" | "UDP";
 
 /** Whether clients reach server ports and DNS. The keys are those of `connection` and `dnsQuery`. */
 export type Connections = Readonly<Record<string, boolean>>;

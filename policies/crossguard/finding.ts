@@ -11,6 +11,8 @@ export interface Finding extends Pick<Occurrence, "parts" | "isWithin"> {
   /** This and the fix are shown as they are: a value of the stack must pass `withoutSecrets` first. */
   readonly why?: string;
   readonly fix?: string;
+  /** Lines after the fix, which an exempted finding does not show. */
+  readonly remarks?: readonly string[];
   /** The control of the policy that found it. */
   readonly control?: string;
   readonly container?: ContainerSubject;

@@ -220,6 +220,7 @@ export class Reporter<T extends Settings = Settings> {
     const expired = new Set(occurrences.flatMap((each) => this.configured(subject, finding, each)));
     for (const exemption of expired) this.shared.noteUse(exemption);
     const remarks = [...expired].map(({ until, reason }) => `The exemption expired: it ended on ${until} (${reason}).`);
+    remarks.push(...(finding.remarks ?? []));
     const remark = remarkOn(subject, this.namesOf(finding.control), this.shared);
     if (remark !== undefined) remarks.push(remark.text);
     const own = remark?.isUndetermined ? weakest(finding.level, this.unknownLevel) : finding.level;

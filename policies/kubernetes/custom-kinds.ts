@@ -37,6 +37,9 @@ const builtInGroups: ReadonlySet<string> = new Set([
 const groupsWithoutPods: ReadonlySet<string> = new Set([
   "bitnami.com",
   "cert-manager.io",
+  "cilium.io",
+  "crd.antrea.io",
+  "crd.projectcalico.org",
   "external-secrets.io",
   "gateway.networking.k8s.io",
   "kustomize",
@@ -44,6 +47,7 @@ const groupsWithoutPods: ReadonlySet<string> = new Set([
   "metallb.io",
   "networking.istio.io",
   "policies.kyverno.io",
+  "projectcalico.org",
   "security.istio.io",
   "snapshot.storage.k8s.io",
   "telemetry.istio.io",

@@ -33,7 +33,6 @@ export function isOtherEngine(group: string, kind: string): boolean {
 /** Cluster-scoped kinds, which apply to pods of any namespace. */
 const clusterWide = /^(Cilium)?(Clusterwide|Global|Cluster|Admin|BaselineAdmin)/;
 
-/** The only namespace that an object applies to; undefined if it may be any. */
-export function affectedNamespace({ kind, namespace, group }: KubernetesObject): string | undefined {
-  return clusterWide.test(kind) || group === "kubeovn.io" ? undefined : namespace;
+export function isClusterWide({ kind, group }: KubernetesObject): boolean {
+  return isOtherEngine(group, kind) && (clusterWide.test(kind) || group === "kubeovn.io");
 }

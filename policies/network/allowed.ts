@@ -1,4 +1,5 @@
 import type { Endpoint } from "./endpoints.ts";
+import type { Lack } from "./engines/reach.ts";
 import type { NetworkModel } from "./model.ts";
 import { isAddress, isPods, type Direction, type NetworkPolicy, type Rule } from "./objects.ts";
 import { allOf, anyOf, not, type Verdict } from "./verdict.ts";
@@ -8,7 +9,7 @@ export function isolated(model: NetworkModel, pods: Endpoint, direction: Directi
   return anyOf([
     ...pods.policies.map((policy) => policy.isolates[direction]),
     ...pods.possiblePolicies.map((policy) => allOf(["maybe", policy.isolates[direction]])),
-    model.hasOtherPolicies(pods, direction) ? "maybe" : "no",
+    model.hasOtherPolicies(pods, direction, "isolates") ? "maybe" : "no",
   ]);
 }
 
@@ -28,8 +29,13 @@ export function allowed(
     isOpen,
     ...pods.policies.map(by),
     ...pods.possiblePolicies.map((policy) => allOf(["maybe", by(policy)])),
-    model.hasOtherPolicies(pods, direction) ? "maybe" : "no",
+    model.hasOtherPolicies(pods, direction, "allows") ? "maybe" : "no",
   ]);
+}
+
+/** What a finding lacks if `allowed` says no. */
+export function ruleFor({ namespace }: Pick<Endpoint, "namespace">, direction: Direction): Lack {
+  return { namespace, direction, effect: "allows" };
 }
 
 /** Whether a rule has peers that are not pods. */

@@ -1,5 +1,5 @@
 import { namespaceOf, type Endpoint } from "./endpoints.ts";
-import { Labels } from "./labels.ts";
+import { generatedValue, Labels } from "./labels.ts";
 import type { Rule } from "./objects.ts";
 import { opens, type ContainerPort, type PodPorts } from "./ports.ts";
 import type { NetworkSettings } from "./rule.ts";
@@ -31,6 +31,8 @@ export function dnsServerOf(
     isExternal: true,
     policies: [],
     possiblePolicies: [],
+    labels,
+    account: generatedValue,
     isSelectedBy: (selector) => decide(selector, labels),
   };
 }

@@ -2,8 +2,9 @@ import type { Subject } from "../crossguard/exemption.ts";
 import { title, type KubernetesObject, type PodTemplate } from "../kubernetes/objects.ts";
 import { containerName, containersOf } from "../kubernetes/pods.ts";
 import { Notes, type Value } from "../kubernetes/value.ts";
+import { accountOf } from "../workloads/service-accounts.ts";
 import { generatedLabels } from "./generated-labels.ts";
-import { Labels, type LabelValue } from "./labels.ts";
+import { generatedValue, Labels, type LabelValue } from "./labels.ts";
 import type { NetworkPolicy } from "./objects.ts";
 import { readProtocol, type ContainerPort, type PodPorts } from "./ports.ts";
 import { decide, type Selector } from "./selector.ts";
@@ -34,6 +35,9 @@ export interface Endpoint {
   readonly policies: readonly NetworkPolicy[];
   /** Policies that select some of them, or may select them. */
   readonly possiblePolicies: readonly NetworkPolicy[];
+  readonly labels: Labels;
+  /** The name of their ServiceAccount. */
+  readonly account: string | typeof generatedValue;
   readonly isSelectedBy: (selector: Selector) => Verdict;
 }
 
@@ -42,7 +46,6 @@ export interface Workload extends Endpoint {
   readonly subject: Subject;
   /** For advisory rules: unknown values that they read are not reported. */
   readonly spec: Value;
-  readonly labels: Labels;
   /** Undefined if unknown, which is noted on access. */
   readonly dnsPolicy: string | undefined;
   readonly policies: NetworkPolicy[];
@@ -75,12 +78,18 @@ export function readWorkload(
   const hostNetwork = spec.get("hostNetwork");
   const dnsPolicy = spec.get("dnsPolicy");
   const flag = hostNetwork.flag() ?? false;
+  const quietSpec = spec.withNotes(new Notes());
   return {
     namespace,
     title: title(object),
     subject: object,
-    spec: spec.withNotes(new Notes()),
+    spec: quietSpec,
     labels,
+    get account() {
+      const account = accountOf(quietSpec);
+      // The controller of a custom resource may choose an account, just as it may add labels.
+      return account.content() || (account.isUnknown || isIncomplete ? generatedValue : "default");
+    },
     ports: readPorts(spec, object.notes.malformed.size > 0),
     hostNetwork: hostNetwork.isUnknown ? "maybe" : verdict(flag),
     isExternal: false,

@@ -1,4 +1,5 @@
 import type { Endpoint, Namespace } from "./endpoints.ts";
+import { generatedValue, Labels } from "./labels.ts";
 import type { NetworkPolicy } from "./objects.ts";
 import { compatible, requiresOneValue, implies, type Selector } from "./selector.ts";
 
@@ -45,6 +46,8 @@ export class ExternalPods {
         ...candidates.filter((policy) => !policies.includes(policy)),
         ...this.withUnknownNamespace.filter(({ podSelector }) => compatible(selector, podSelector)),
       ],
+      labels: Labels.of(requiredValuesOf(selector), { isIncomplete: true }),
+      account: generatedValue,
       isSelectedBy: (other) => (implies(selector, other) ? "yes" : compatible(selector, other) ? "maybe" : "no"),
     };
   }

@@ -3,6 +3,8 @@ import { push } from "../kubernetes/group-by.ts";
 import { reaches } from "../kubernetes/hiding-places.ts";
 import type { Resource } from "../kubernetes/objects.ts";
 import { nameLabel, type Endpoint, type Namespace, type Workload } from "./endpoints.ts";
+import type { Pods } from "./engines/matcher.ts";
+import type { Effects, Lack, Unreadable } from "./engines/reach.ts";
 import { unknownLabel, generatedValue, type LabelValue } from "./labels.ts";
 import {
   isAddress,
@@ -20,7 +22,7 @@ import { applicationLabels, type UnseenPods } from "./unseen-pods.ts";
 import { allOf, not, verdict, type Verdict } from "./verdict.ts";
 
 /** The workloads of the stack that a selector selects. */
-export interface Selection {
+interface Selection {
   readonly certain: readonly Workload[];
   /** These may be selected too, or may be on the node's network. */
   readonly possible: readonly Workload[];
@@ -121,16 +123,23 @@ export class NetworkModel extends NetworkStack {
     return externalPods.selectedBy(selector);
   }
 
-  /** Whether objects other than the NetworkPolicies of the model may allow or deny connections of some pods. */
-  hasOtherPolicies(pods: Pick<Endpoint, "namespace" | "isExternal" | "isSelectedBy">, direction: Direction): boolean {
-    const { name, labels } = pods.namespace;
+  /** Whether objects other than the NetworkPolicies of the model may isolate some pods, or allow their connections. */
+  hasOtherPolicies(pods: Pods, direction: Direction, effect: keyof Effects): boolean {
+    const { name } = pods.namespace;
     if (this.hidingPolicies.some((place) => reaches(place, name, { isReferenced: pods.isExternal }))) return true;
     return inNamespace(this.unreadPolicies, name).some(({ reach }) =>
       reach.some(
         (each) =>
-          each.directions.includes(direction) &&
-          decide(each.namespaces, labels) !== "no" &&
-          pods.isSelectedBy(each.pods) !== "no",
+          each.direction === direction && each[effect] && typeof each.pods === "function" && each.pods(pods) !== "no",
+      ),
+    );
+  }
+
+  /** The policies of other engines that may supply what a namespace lacks, but whose selectors the pack cannot read. */
+  unreadablePolicies({ namespace, direction, effect }: Lack): readonly (Unreadable & { readonly title: string })[] {
+    return inNamespace(this.unreadPolicies, namespace.name).flatMap(({ title, reach }) =>
+      reach.flatMap((each) =>
+        each.direction === direction && each[effect] && typeof each.pods !== "function" ? { title, ...each.pods } : [],
       ),
     );
   }
@@ -230,7 +239,7 @@ const rarerBlocks = cidrs("100.64.0.0/10", "169.254.0.0/16", "198.18.0.0/15", "2
 const known = new WeakMap<AddressPeer, Verdict>();
 
 /** Whether an address block may include pods: whether it has addresses that clusters use. */
-export function mayIncludePods(block: AddressPeer): Verdict {
+function mayIncludePods(block: AddressPeer): Verdict {
   let found = known.get(block);
   if (found === undefined) {
     const mayInclude = intersects(block, privateBlocks) || rarerBlocks.some((rarer) => contains(rarer, block.cidr));

@@ -6,6 +6,8 @@ import { levelSchema, schemaOf, weakest, type ViolationLevel } from "../crossgua
 import { byCluster, clusterSubjectOf } from "../crossguard/stack-policy.ts";
 import { groupBy } from "../kubernetes/group-by.ts";
 import { isClusterScoped } from "../kubernetes/objects.ts";
+import { isClusterWide } from "../kubernetes/other-engines.ts";
+import { adviceOnUnreadable } from "./engines/advice.ts";
 import { NetworkModel } from "./model.ts";
 import { narrowingOf } from "./narrowing.ts";
 import type { NetworkSettings, RuleContext } from "./rule.ts";
@@ -73,13 +75,14 @@ function validate(model: NetworkModel, reporter: Reporter<NetworkSettings>, stac
       const involved = level === undefined ? [namespace, ...others.map(({ name }) => name)] : [undefined];
       open.set(value, { value, namespace, involved, atMost: settings.controls?.[id] ?? level });
     };
-    for (const { subject, fix = usual, ...finding } of find(model, { settings, elsewhere, undecided })) {
+    for (const { subject, fix = usual, lacks, ...finding } of find(model, { settings, elsewhere, undecided })) {
       reporter.report(subject, {
         ...finding,
         control: id,
         isWithin: narrowingOf(id),
         why,
         fix,
+        remarks: adviceOnUnreadable(model, id, { ...finding, subject, lacks }),
         ...(level && { level }),
       });
     }
@@ -102,7 +105,7 @@ function namespacesWithUnknowns(model: NetworkModel): ReadonlySet<string | undef
     ...[...model.hidingPolicies, ...model.hidingPods].flatMap(
       ({ unread }): readonly (string | undefined)[] => unread?.namespaces ?? [undefined],
     ),
-    ...objects.map(({ kind, namespace }) => (isClusterScoped(kind) ? undefined : namespace)),
+    ...objects.map((object) => (isClusterScoped(object.kind) || isClusterWide(object) ? undefined : object.namespace)),
   ]);
 }
 

@@ -2,6 +2,7 @@ import type { Subject } from "../crossguard/exemption.ts";
 import type { Finding } from "../crossguard/finding.ts";
 import type { Settings, ViolationLevel } from "../crossguard/settings.ts";
 import type { Namespace } from "./endpoints.ts";
+import type { Lack } from "./engines/reach.ts";
 import type { NetworkModel } from "./model.ts";
 import { directions, type Direction, type NetworkPolicy, type Rule } from "./objects.ts";
 
@@ -41,6 +42,8 @@ export interface RuleContext {
 
 export interface NetworkFinding extends Pick<Finding, "message" | "details" | "values" | "namespace" | "fix"> {
   readonly subject: Subject;
+  /** Set if the finding is about a missing policy or rule, which another engine could have. */
+  readonly lacks?: readonly Lack[];
 }
 
 /** A rule of a policy that is in effect. */

@@ -85,7 +85,7 @@ export function decide({ requirements, isIncomplete }: Selector, labels: Labels)
   return isIncomplete ? allOf([known, "maybe"]) : known;
 }
 
-function satisfies(requirement: Requirement, label: LabelValue | undefined): Verdict {
+export function satisfies(requirement: Omit<Requirement, "key">, label: LabelValue | undefined): Verdict {
   switch (requirement.operator) {
     case "In":
       return isAmong(requirement, label);
@@ -98,7 +98,7 @@ function satisfies(requirement: Requirement, label: LabelValue | undefined): Ver
   }
 }
 
-function isAmong({ values, isIncomplete }: Requirement, label: LabelValue | undefined): Verdict {
+function isAmong({ values, isIncomplete }: Omit<Requirement, "key">, label: LabelValue | undefined): Verdict {
   if (label === undefined) return "no";
   if (label === unknownLabel || label === generatedValue) return values.length === 0 && !isIncomplete ? "no" : "maybe";
   return values.includes(label) ? "yes" : isIncomplete ? "maybe" : "no";

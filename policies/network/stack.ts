@@ -15,20 +15,20 @@ import {
   type PodTemplate,
   type Resource,
 } from "../kubernetes/objects.ts";
-import { affectedNamespace, isOtherEngine } from "../kubernetes/other-engines.ts";
+import { isClusterWide, isOtherEngine } from "../kubernetes/other-engines.ts";
 import { customPodTemplateOf, createsPods, podTemplateOf } from "../kubernetes/pods.ts";
-import { printable } from "../kubernetes/printable.ts";
 import { renderedTypes } from "../kubernetes/unrendered.ts";
 import { validate } from "../kubernetes/validation/index.ts";
 import { validateTemplate } from "../kubernetes/validation/pod-template.ts";
 import { namespaceOf, readWorkload, type Namespace, type Workload } from "./endpoints.ts";
+import { References } from "./engines/references.ts";
+import { everywhere, readOtherPolicy, type UnreadPolicy } from "./engines/unread-policies.ts";
 import { selectsByOrdinal, ordinalPods } from "./generated-labels.ts";
 import { Labels } from "./labels.ts";
 import { isPods, readNetworkPolicy, type NetworkPolicy } from "./objects.ts";
 import { applyPatches } from "./patches.ts";
 import type { Service } from "./service.ts";
 import { readService } from "./services.ts";
-import { everywhere, reachOf, type UnreadPolicy } from "./unread-policies.ts";
 import { podsOfController, type UnseenPods } from "./unseen-pods.ts";
 import { isWebhook, readWebhooks, type Webhook } from "./webhooks.ts";
 
@@ -71,10 +71,12 @@ export class NetworkStack {
   /** Validated objects, with what the API server would reject. */
   readonly validated: KubernetesObject[] = [];
   private readonly resources: readonly Resource[];
+  private readonly references: References;
   private readonly services = new Map<string, Service>();
 
   constructor(resources: readonly Resource[]) {
     this.resources = resources;
+    this.references = new References(resources);
     this.hidingPolicies = hidingPlacesOf(resources, hasPolicies);
     this.hidingPods = hidingPlacesOf(resources, hasPods);
     for (const place of this.hidingPods) {
@@ -148,7 +150,7 @@ export class NetworkStack {
     } else if (kind === unreadableList.kind && group === unreadableList.group) {
       const question = `whether unreadable items of ${title(object)} are network policies`;
       if (this.hidingPolicies.some(({ urn }) => urn === object.urn))
-        push(this.unreadPolicies, undefined, { question, reach: [everywhere] });
+        push(this.unreadPolicies, undefined, { title: title(object), question, reach: everywhere });
       this.validated.push(object);
     } else if (kind === "PodDisruptionBudget") {
       validate(object);
@@ -157,13 +159,9 @@ export class NetworkStack {
   }
 
   private readOtherEngine(object: KubernetesObject): void {
-    const name = affectedNamespace(object);
-    const where = name === undefined ? "" : ` in namespace ${name}`;
-    const isClusterWide = name === undefined && object.namespace !== undefined;
-    const shown = isClusterWide ? printable(`${object.kind} ${object.name}`) : title(object);
-    const question = `whether ${shown} allows or denies more connections${where}: the pack does not read this kind`;
+    const name = isClusterWide(object) ? undefined : object.namespace;
     this.namespace(name);
-    push(this.unreadPolicies, name, { question, reach: reachOf(object) });
+    push(this.unreadPolicies, name, readOtherPolicy(object, this.references));
   }
 
   private readWorkload(object: KubernetesObject, splitsByOrdinal: boolean): void {
@@ -201,7 +199,8 @@ export class NetworkStack {
     this.namespace(object.namespace);
     push(this.unseenPods, object.namespace, pods);
     const question = `whether ${title(object)} deploys network policies`;
-    if (isRelease(object)) push(this.unreadPolicies, object.namespace, { question, reach: [everywhere] });
+    if (isRelease(object))
+      push(this.unreadPolicies, object.namespace, { title: title(object), question, reach: everywhere });
   }
 }
 

@@ -16,6 +16,8 @@ const ofRollout = [
   "requests-and-limits",
 ];
 
+const ofOpenNamespace = ["mandatory default-deny", "mandatory isolation", "advisory elsewhere"];
+
 test.each([
   ["rollout-privileged", ofRollout.map((control) => `mandatory ${control}`), "Rollout shop/web would violate"],
   ["operator-no-api-egress", ["advisory api-server"], "(RoleBinding shop/operator), but cannot reach the API server"],
@@ -56,6 +58,10 @@ test.each([
     ["advisory helm-release", "mandatory default-deny", "mandatory isolation", "advisory elsewhere"],
     "It skips the chart's hooks",
   ],
+  ["cilium-without-default-deny", ofOpenNamespace, "has no NetworkPolicy that denies egress by default"],
+  ["calico-parentheses", ofOpenNamespace, "denies ingress and egress by default"],
+  ["antrea-group", ofOpenNamespace, "denies ingress and egress by default"],
+  ["calico-policy-for-nodes", ["mandatory default-deny", "advisory elsewhere"], "denies ingress and egress by default"],
 ])("%s", async (name, expected, text) => {
   const { stack, config } = caseOf(name);
   expect(await verdicts(stack, config)).toEqual(expected);

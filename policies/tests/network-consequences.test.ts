@@ -1,6 +1,7 @@
 import type { Resource } from "../kubernetes/objects.ts";
 import { records } from "./adopting.ts";
 import { inShop, just } from "./checking.ts";
+import { specsForAllPods } from "./engine-policies.ts";
 import {
   app,
   denyAll,
@@ -61,7 +62,7 @@ test.each([
   expect(allControls(client, admitting(9090))).toEqual([control]);
   expect(controls(client, admitting(8080))).toEqual([]);
   expect(controls(client, admitting(unknown))).toEqual([]);
-  expect(controls(client, inShop("cilium.io/v2:CiliumNetworkPolicy", {}))).toEqual([]);
+  expect(controls(client, inShop("cilium.io/v2:CiliumNetworkPolicy", { spec: specsForAllPods.cilium }))).toEqual([]);
   expect(controls(inShop(type, { spec: unknown }))).toEqual([]);
   expect(findings([...denied, client])).toEqual([]);
 });
@@ -94,7 +95,7 @@ describe("closed-service", () => {
     const { found, undecided } = runRules([
       namespace("shop"),
       ...denied,
-      inShop("cilium.io/v2:CiliumNetworkPolicy", {}),
+      inShop("cilium.io/v2:CiliumNetworkPolicy", { spec: specsForAllPods.cilium }),
     ]);
     expect(found).toEqual([]);
     expect(undecided).toEqual(["whether Deployment shop/web on TCP 8080 admits any client"]);

@@ -1,8 +1,10 @@
+import { specsForAllPods } from "./engine-policies.ts";
 import { findings, ids, namespace, policy, runRules, stackWithout, validStack, workload } from "./network-support.ts";
 import { resource } from "./support.ts";
 
 function other(type: string, namespace?: string) {
-  return resource(`kubernetes:${type}`, { metadata: { name: "other", namespace }, spec: {} }, "other");
+  const spec = Object.entries(specsForAllPods).find(([engine]) => type.includes(engine))?.[1] ?? {};
+  return resource(`kubernetes:${type}`, { metadata: { name: "other", namespace }, spec }, "other");
 }
 
 /** One stack for each control that reports a missing policy for pods of `back`. */
@@ -41,14 +43,18 @@ describe("policies of other engines may allow or deny what a stack lacks", () =>
     "projectcalico.org/v3:GlobalNetworkPolicy",
     "crd.antrea.io/v1beta1:ClusterNetworkPolicy",
     "policy.networking.k8s.io/v1alpha1:AdminNetworkPolicy",
-    "policy.networking.k8s.io/v1alpha1:BaselineAdminNetworkPolicy",
     "policy.networking.k8s.io/v1alpha2:ClusterNetworkPolicy",
   ])("%s: in all namespaces", (type) => {
     for (const stack of Object.values(missing)) expect(findings([...stack, other(type)])).toEqual([]);
   });
 
   test("are also read in lists of their kind, and in a List", () => {
-    const item = { apiVersion: "cilium.io/v2", kind: "CiliumNetworkPolicy", metadata: { namespace: "back" }, spec: {} };
+    const item = {
+      apiVersion: "cilium.io/v2",
+      kind: "CiliumNetworkPolicy",
+      metadata: { namespace: "back" },
+      spec: specsForAllPods.cilium,
+    };
     for (const type of ["cilium.io/v2:CiliumNetworkPolicyList", "core/v1:List"])
       expect(findings([...missing.counterpart, resource(`kubernetes:${type}`, { items: [item] })])).toEqual([]);
   });

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import type { Resource } from "../kubernetes/objects.ts";
 import { records } from "./adopting.ts";
+import { policiesForTools } from "./arbitrary-engines.ts";
 import { arbitraryStack } from "./arbitrary-stack.ts";
 import { unknownObject, unknownText } from "./engine.ts";
 import { namespace } from "./network-support.ts";
@@ -66,5 +67,17 @@ test("no blocking finding disappears when unrelated resources and empty componen
       expect(before.filter((violation) => !after.has(violation))).toEqual([]);
     }),
     { numRuns: 100, seed: 1 },
+  );
+});
+
+test("no blocking finding disappears when other engines' policies for another namespace are added", () => {
+  fc.assert(
+    fc.property(selfContainedStack, policiesForTools, (stack, added) => {
+      const before = violationsOf(stack);
+      const after = new Set(violationsOf([...stack, tools, ...added]));
+      expect(before).not.toEqual([]);
+      expect(before.filter((violation) => !after.has(violation))).toEqual([]);
+    }),
+    { numRuns: 150, seed: 1 },
   );
 });

@@ -17,13 +17,26 @@ function valuesFitOperator(expression: Value): void {
     values.reject(`must be empty for ${operator}`);
 }
 
+const operator = required(oneOf("In", "NotIn", "Exists", "DoesNotExist"));
+
+function hasOnlySelectorFields(selector: Value): void {
+  for (const [key, field] of selector.fields())
+    if (key !== "matchLabels" && key !== "matchExpressions") field.reject("not a field of a label selector");
+}
+
+/** For the selectors of custom resources, whose keys may have a syntax of their own, such as Cilium's `k8s:app`. */
+export const selectorStructure: Rule = object(
+  { matchExpressions: list(object({ key: required(text()), operator }, valuesFitOperator)) },
+  hasOnlySelectorFields,
+);
+
 export const labelSelector: Rule = object({
   matchLabels: labels,
   matchExpressions: list(
     object(
       {
         key: required(text(qualifiedName)),
-        operator: required(oneOf("In", "NotIn", "Exists", "DoesNotExist")),
+        operator,
         values: list(labelValueOf),
       },
       valuesFitOperator,

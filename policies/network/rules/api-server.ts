@@ -1,7 +1,7 @@
 import { title, type KindFilter } from "../../kubernetes/objects.ts";
 import type { Value } from "../../kubernetes/value.ts";
 import { accountOf, ServiceAccounts } from "../../workloads/service-accounts.ts";
-import { allowed, includesAddresses } from "../allowed.ts";
+import { allowed, includesAddresses, ruleFor } from "../allowed.ts";
 import type { NetworkModel } from "../model.ts";
 import type { Rule } from "../objects.ts";
 import { opens } from "../ports.ts";
@@ -38,7 +38,7 @@ export const apiServer: NetworkRule = {
         const message =
           `${workload.title} has a token and a role (${binding}), but cannot reach the API server: ` +
           `no NetworkPolicy allows egress to an address on one of its usual ports (TCP ${apiPorts.join(", ")}).`;
-        yield { subject, message };
+        yield { subject, message, lacks: [ruleFor(workload, "egress")] };
       }
     }
   },

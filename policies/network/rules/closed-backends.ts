@@ -1,5 +1,5 @@
 import { title, type KubernetesObject } from "../../kubernetes/objects.ts";
-import { allowed } from "../allowed.ts";
+import { allowed, ruleFor } from "../allowed.ts";
 import { backendsOf, showBackend, type Backend } from "../backends.ts";
 import type { NetworkModel } from "../model.ts";
 import { backendsOfMonitor, isMonitor } from "../monitors.ts";
@@ -71,7 +71,7 @@ function* closed(
       elsewhere(`whether a NetworkPolicy opens ${shown} for ${title(subject)}`, namespace, "advisory");
     else {
       const message = `${title(subject)} points to ${shown}, which admits nobody: no NetworkPolicy opens that port.`;
-      yield { subject, namespace, message, values: [shown] };
+      yield { subject, namespace, message, values: [shown], lacks: [ruleFor(workload, "ingress")] };
     }
   }
 }

@@ -1,5 +1,5 @@
 import { title } from "../../kubernetes/objects.ts";
-import { allowed } from "../allowed.ts";
+import { allowed, ruleFor } from "../allowed.ts";
 import { nameLabel, type Endpoint, type Namespace } from "../endpoints.ts";
 import { selectsWholeNamespaces, podsOf, type NetworkModel } from "../model.ts";
 import { isPods, type Direction, type NetworkPolicy, type Peer, type PodPeer, type Rule } from "../objects.ts";
@@ -267,5 +267,8 @@ function describe(
       "at the other end allows them:",
     details,
     values: details.map((line) => line + on),
+    lacks: [...new Set(refused.map(({ far }) => far.namespace))].map((namespace) =>
+      ruleFor({ namespace }, opposite(direction)),
+    ),
   };
 }

@@ -1,10 +1,11 @@
 import { isolated } from "../allowed.ts";
 import { dnsServerOf, isDnsOnly, type DnsServer } from "../dns-server.ts";
 import type { Namespace } from "../endpoints.ts";
+import { unlabelledPod } from "../engines/matcher.ts";
+import type { Lack } from "../engines/reach.ts";
 import type { NetworkModel } from "../model.ts";
 import { directions, type Direction, type NetworkPolicy } from "../objects.ts";
 import type { NetworkRule } from "../rule.ts";
-import type { Selector } from "../selector.ts";
 import { allOf, anyOf, byVerdict, verdict, type Verdict } from "../verdict.ts";
 
 export const defaultDeny: NetworkRule = {
@@ -27,7 +28,7 @@ export const defaultDeny: NetworkRule = {
         );
       else {
         const message = `Namespace ${namespace.name} has no NetworkPolicy that ${denies}.`;
-        yield { subject: namespace.object, message, values: missing };
+        yield { subject: namespace.object, message, values: missing, lacks: isolationOf(namespace, missing) };
       }
     }
   },
@@ -48,7 +49,7 @@ export const isolation: NetworkRule = {
       const message = `${name} is open for ${direction}: no NetworkPolicy of its namespace selects its pods for this.`;
       if (namespace.object === undefined)
         elsewhere(`whether a NetworkPolicy selects ${name} for ${direction}`, namespace.name);
-      else yield { subject, message, values: open };
+      else yield { subject, message, values: open, lacks: isolationOf(namespace, open) };
     }
   },
 };
@@ -58,13 +59,13 @@ function isDenied(model: NetworkModel, namespace: Namespace, direction: Directio
   return anyOf([
     ...namespace.policies.map((policy) => deniesByDefault(policy, direction, dns)),
     ...model.withUnknownNamespace.map((policy) => allOf(["maybe", deniesByDefault(policy, direction, dns)])),
-    model.hasOtherPolicies({ namespace, isExternal: false, isSelectedBy: mayBeForAllPods }, direction) ? "maybe" : "no",
+    // The default-deny of another engine often leaves out some pods, but it covers those that nobody thought of.
+    model.hasOtherPolicies(unlabelledPod(namespace), direction, "isolates") ? "maybe" : "no",
   ]);
 }
 
-/** The default-deny of another engine often leaves out some pods, but it does not name those that it is for. */
-function mayBeForAllPods({ requirements }: Selector): Verdict {
-  return requirements.some(({ operator }) => operator === "In") ? "no" : "maybe";
+function isolationOf(namespace: Namespace, open: readonly Direction[]): readonly Lack[] {
+  return open.map((direction) => ({ namespace, direction, effect: "isolates" }));
 }
 
 function deniesByDefault(

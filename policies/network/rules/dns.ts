@@ -1,6 +1,6 @@
 import { contains, parseCidr } from "../../kubernetes/cidr.ts";
 import { title } from "../../kubernetes/objects.ts";
-import { allowed, isolated } from "../allowed.ts";
+import { allowed, isolated, ruleFor } from "../allowed.ts";
 import { defaultDns, dnsServerOf, isDnsOnly, type DnsServer } from "../dns-server.ts";
 import type { Workload } from "../endpoints.ts";
 import type { NetworkModel } from "../model.ts";
@@ -33,7 +33,7 @@ export const dns: NetworkRule = {
         `none allows egress to ${server.title} on ${what}.`;
       if (workload.namespace.object === undefined)
         elsewhere(`whether a NetworkPolicy allows ${workload.title} to query DNS on ${what}`, workload.namespace.name);
-      else yield { subject: workload.subject, message, fix, values };
+      else yield { subject: workload.subject, message, fix, values, lacks: [ruleFor(workload, "egress")] };
     }
     for (const policy of model.policies) {
       for (const { direction, rule } of appliedRules(policy)) {

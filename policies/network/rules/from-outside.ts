@@ -1,5 +1,5 @@
 import { title } from "../../kubernetes/objects.ts";
-import { allowed, includesAddresses } from "../allowed.ts";
+import { allowed, includesAddresses, ruleFor } from "../allowed.ts";
 import { targetOf } from "../backends.ts";
 import type { Endpoint, Workload } from "../endpoints.ts";
 import type { NetworkModel } from "../model.ts";
@@ -22,11 +22,13 @@ export const exposedService: NetworkRule = {
         const closed = closedTo(model, service, port, undecided);
         if (closed === undefined) continue;
         const exposed = `${title(service.object)} exposes ${closed} outside the cluster`;
-        if (model.namespace(service.object.namespace).object === undefined)
+        const namespace = model.namespace(service.object.namespace);
+        if (namespace.object === undefined)
           elsewhere(`whether a NetworkPolicy allows external clients: ${exposed}`, service.object.namespace);
         else {
           const message = `${exposed}, but no NetworkPolicy allows external clients (${port.path}).`;
-          yield { subject: service.object, message, values: [`${port.protocol} ${port.port}`] };
+          const lacks = [ruleFor({ namespace }, "ingress")];
+          yield { subject: service.object, message, values: [`${port.protocol} ${port.port}`], lacks };
         }
       }
     }
@@ -72,7 +74,7 @@ function* unreachable(
   const message =
     `${what} makes the API server call ${title(service.object)}, ` +
     `but no NetworkPolicy allows it to reach ${closed}.`;
-  yield { ...finding, message };
+  yield { ...finding, message, lacks: [ruleFor({ namespace }, "ingress")] };
 }
 
 /** The pods behind a port of a Service, if all of them are certainly closed to clients that are not pods. */

@@ -1,6 +1,6 @@
 import { title } from "../../kubernetes/objects.ts";
 import { containersOf } from "../../kubernetes/pods.ts";
-import { allowed } from "../allowed.ts";
+import { allowed, ruleFor } from "../allowed.ts";
 import { backendsOf, showBackend, type Backend } from "../backends.ts";
 import type { Workload } from "../endpoints.ts";
 import type { NetworkModel } from "../model.ts";
@@ -36,7 +36,10 @@ export const serviceClient: NetworkRule = {
           const message =
             `${client.title} has the address of ${title(service.object)} in ${variable}, but cannot reach ${shown}: ` +
             `no NetworkPolicy allows the ${denied.join(" and the ")}.`;
-          yield { subject: client.subject, message, values: [shown] };
+          const lacks = denied.map((direction) =>
+            ruleFor(direction === "egress" ? client : server.workload, direction),
+          );
+          yield { subject: client.subject, message, values: [shown], lacks };
         }
       }
     }

@@ -1,0 +1,32 @@
+import type { Exemption } from "../../crossguard/exemption.ts";
+import { isClusterScoped } from "../../kubernetes/objects.ts";
+import type { NetworkModel } from "../model.ts";
+import type { NetworkFinding } from "../rule.ts";
+
+const maxCauses = 3;
+
+/** Names the policies that might have excused a finding if the pack could read them, and the exemption to add. */
+export function adviceOnUnreadable(model: NetworkModel, control: string, finding: NetworkFinding): readonly string[] {
+  const { subject, lacks = [], values = [] } = finding;
+  const unreadable = lacks.flatMap((lack) =>
+    model.unreadablePolicies(lack).map((each) => ({ ...each, direction: lack.direction })),
+  );
+  const [first] = unreadable;
+  if (first === undefined) return [];
+  const isOneWay = unreadable.every(({ direction }) => direction === first.direction);
+  const exemption: Exemption = {
+    namespace: isClusterScoped(subject.kind) ? undefined : subject.namespace,
+    kind: subject.kind,
+    name: subject.namePattern ?? subject.name,
+    control,
+    value: isOneWay && values.includes(first.direction) ? first.direction : undefined,
+    reason: `covered by ${first.title}`,
+  };
+  const causes = unreadable.map(
+    ({ title, problem }) => `${title} does not count, because the pack cannot tell which pods it selects (${problem}).`,
+  );
+  return [
+    ...[...new Set(causes)].slice(0, maxCauses),
+    `If such a policy covers these pods, add this to "list" of the policy "exemptions": ${JSON.stringify(exemption)}`,
+  ];
+}

@@ -22,7 +22,7 @@ describe("the commands for CI", () => {
     await label(`${name}=by-hand`);
     const { code, stdout } = await run(drift, "local");
     expect(code).not.toBe(0);
-    expect(stdout).toMatch(/Service nx-pgbouncer update/);
+    expect(stdout).toContain("Service nx-persistent/nx-pgbouncer: metadata.labels");
     await label(`${name}=${value}`);
     expect(await run(drift, "local")).toMatchObject({ code: 0 });
   });

@@ -16,7 +16,7 @@ function commands(): readonly [string, string, string] {
 }
 
 export function run(command: string, stack: string, configFile = session().configFile): Promise<Result> {
-  const [program = "", ...args] = command.replace("--stack staging", `--stack ${stack}`).split(/\s+/);
+  const [program = "", ...args] = command.replace(" staging", ` ${stack}`).split(/\s+/);
   const { pulumi, checkout } = session();
   return attempt(program, args, { cwd: checkout, env: { ...pulumi.env, PULUMI_OPTION_CONFIG_FILE: configFile } });
 }

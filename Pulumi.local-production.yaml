@@ -51,6 +51,8 @@ config:
     # The machine is the only node.
     spread: preferred
     storage: 2Gi
+    # A fifth of the volume, so that one large query cannot fill it: docs/parameters.md.
+    parameters: { temp_file_limit: 400MB }
     maxSlotWalKeepSize: 768MB
     walKeepSize: 128MB
     sharedBuffers: 128MB

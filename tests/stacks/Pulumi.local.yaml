@@ -25,6 +25,8 @@ config:
     typesenseExporter: local.bana/debian-prometheus-blackbox-exporter:0.26.0
   bana-data-layer:postgresql:
     storage: 2Gi
+    # A fifth of the volume, so that one large query cannot fill it: docs/parameters.md.
+    parameters: { temp_file_limit: 400MB }
     maxSlotWalKeepSize: 768MB
     walKeepSize: 128MB
     sharedBuffers: 128MB

@@ -46,6 +46,12 @@ export const vanishedClients = {
   tcp_user_timeout: "5min",
 };
 
+/** Logs who blocked a session for more than a second, so that a lock queue can be explained after it has ended. */
+export const lockLogging = { log_lock_waits: "on" };
+
+/** The size of /dev/shm, where parallel queries keep their hash tables. Its files count as the pod's memory, which is the real limit. */
+export const sharedMemory = ({ limits }: PostgresqlSettings["primary"]): string => limits.memory;
+
 const isTimeout = ([name]: readonly [string, string]) =>
   /^(statement|transaction|lock|idle_session|idle_in_transaction_session)_timeout$/.test(name);
 

@@ -42,7 +42,9 @@ describe("while heartbeats go on and nothing comes through the slot", () => {
   });
 
   test("the check fails, and so does the search", async () => {
-    const output = expect.stringMatching(/^change events are 1\d{3} s behind: Debezium is not connected to its slot/);
+    const output = expect.stringMatching(
+      /^failure: \[capture-delayed\] change events are 1\d{3} s behind: Debezium is not connected to its slot/,
+    );
     expect(check()).toEqual({ code: 1, output });
     await soon(async () =>
       expect(await search.command("status")).toMatch(/^failing .* 1\d{3}\.\d s behind.*\n.* have not reached Kafka/),

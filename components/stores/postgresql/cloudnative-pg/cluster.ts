@@ -2,7 +2,7 @@ import type { NodePool, PostgresqlSettings } from "../../../settings/index.ts";
 import { parseQuantity } from "../../../settings/quantity.ts";
 import { commonLabels, serviceHost } from "../../../contract/names.ts";
 import { database, roles } from "../names.ts";
-import { declaredParameters, specified, vanishedClients, walLimits } from "../parameters.ts";
+import { declaredParameters, lockLogging, sharedMemory, specified, vanishedClients, walLimits } from "../parameters.ts";
 import type { PostgresqlTransport } from "../transport.ts";
 import type { Bootstrap, ClusterSpec, ExternalCluster, Plugin } from "./api.ts";
 import { archiveParameters } from "./backup-store.ts";
@@ -72,6 +72,7 @@ const parameters = (settings: PostgresqlSettings): Readonly<Record<string, strin
       ...archiveParameters(settings.backup),
       ...walLimits(settings),
       ...vanishedClients,
+      ...lockLogging,
       // Copies of logical slots on the replicas: Debezium continues after a failover.
       sync_replication_slots: "on",
       hot_standby_feedback: "on",
@@ -159,7 +160,7 @@ export function clusterSpec(args: ClusterArgs): ClusterSpec {
     replicationSlots: { highAvailability: { enabled: true, synchronizeLogicalDecoding: true } },
     storage: { size: settings.storage, storageClass, resizeInUseVolumes: true },
     resources: settings.primary,
-    ephemeralVolumesSizeLimit: { shm: "256Mi", temporaryData: "1Gi" },
+    ephemeralVolumesSizeLimit: { shm: sharedMemory(settings.primary), temporaryData: "1Gi" },
     projectedVolumeTemplate: { sources: [{ configMap: { name: args.scripts } }] },
     affinity: {
       enablePodAntiAffinity: true,

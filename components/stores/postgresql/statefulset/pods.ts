@@ -7,7 +7,9 @@ import { database, roles } from "../names.ts";
 import {
   asArguments,
   declaredParameters,
+  lockLogging,
   preloadedLibraries,
+  sharedMemory,
   specified,
   vanishedClients,
   walLimits,
@@ -51,6 +53,7 @@ const departures = (settings: PostgresqlSettings, transport: PostgresqlTransport
   shared_preload_libraries: preloadedLibraries(settings),
   ...walLimits(settings),
   ...vanishedClients,
+  ...lockLogging,
 });
 
 const parameters = (settings: PostgresqlSettings) => {
@@ -103,7 +106,11 @@ const environment = { PGDATA: "/var/lib/postgresql/data/pgdata", CREDENTIALS: cr
 
 /** Writable folders: the root file system is read-only. */
 const folders = {
-  volumes: { run: inMemory("16Mi"), shm: inMemory("256Mi"), tmp: scratch("64Mi") },
+  volumes: (resources: PostgresqlSettings["primary"]) => ({
+    run: inMemory("16Mi"),
+    shm: inMemory(sharedMemory(resources)),
+    tmp: scratch("64Mi"),
+  }),
   mounts: { data: "/var/lib/postgresql/data", scripts, run: "/var/run/postgresql", shm: "/dev/shm", tmp: "/tmp" },
 };
 
@@ -137,7 +144,7 @@ export function primaryPod({ name, settings, image, pool, secrets, checksums, tr
     labels: { ...server(name).pods, ...primary.pods },
     checksums,
     volumes: {
-      ...folders.volumes,
+      ...folders.volumes(settings.primary),
       scripts: configFiles(scriptsName),
       superuser: secretFiles(secrets.superuser),
       app: secretFiles(secrets.app),
@@ -191,7 +198,11 @@ export function replicaPod({ name, settings, image, pool, secrets, checksums, tr
     ...basePod(pool, transport),
     labels: { ...server(name).pods, ...replica.pods },
     checksums,
-    volumes: { ...folders.volumes, scripts: configFiles(scriptsName), replication: secretFiles(secrets.replication) },
+    volumes: {
+      ...folders.volumes(settings.replica),
+      scripts: configFiles(scriptsName),
+      replication: secretFiles(secrets.replication),
+    },
     initContainers: [{ ...common, name: "init-replica", command: shell("init-replica.sh") }],
     container: {
       ...common,

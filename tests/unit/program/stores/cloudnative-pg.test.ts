@@ -42,6 +42,11 @@ describe("the Cluster", () => {
     },
   );
 
+  test("lets parallel queries use the pod's whole memory in /dev/shm", () => {
+    const { ephemeralVolumesSizeLimit } = specWith({ primary: { limits: { memory: "6Gi" } } });
+    expect(ephemeralVolumesSizeLimit.shm).toBe("6Gi");
+  });
+
   test("gives PostgreSQL's parameters as text, the only form that the operator accepts", () => {
     const { parameters } = specWith().postgresql;
     expect(parameters).toMatchObject({ max_connections: "100", random_page_cost: "1.1", timezone: "Asia/Ho_Chi_Minh" });

@@ -41,12 +41,18 @@ function checksOf(schema: Schema): Schema {
   };
 }
 
+/** With `anyOf` in place of `if`, an editor would mention the other forms in every message and tooltip. */
 function setting(schema: Schema, ...otherForms: readonly Schema[]): Schema {
   const isNumber = schema.type === "integer" || schema.type === "number";
+  const forms = [...otherForms, ...(isNumber ? [groupedDigits] : [])];
+  const always = { $ref: "#/definitions/unchecked" };
   return {
     description: schema.description,
     default: schema.default,
-    anyOf: [checksOf(schema), ...otherForms, ...(isNumber ? [groupedDigits] : []), { $ref: "#/definitions/unchecked" }],
+    // Editors do not propose the values of an enumeration below `else`.
+    examples: schema.type === "boolean" ? [true, false] : schema.enum,
+    if: forms.length === 0 ? always : { anyOf: [always, ...forms] },
+    else: checksOf(schema),
   };
 }
 
@@ -68,7 +74,6 @@ export function stackSchema(): string {
   const schema = {
     $schema: "http://json-schema.org/draft-07/schema#",
     $comment: "npm run docs generates this file from components/settings/.",
-    title: "A stack of the BANA data layer",
     type: ["object", "null"],
     properties: {
       config: {

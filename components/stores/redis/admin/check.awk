@@ -102,7 +102,7 @@ function warn_of_memory(host, is_full,  start, data) {
 }
 
 # Clients that read their replies need some kilobytes each.
-function is_crowded(host) { return host in buffers && buffers[host] >= 2 ^ 20 && buffers[host] * 10 >= limit[host] }
+function is_crowded(host) { return host in buffers && buffers[host] >= 1048576 && buffers[host] * 10 >= limit[host] }
 
 function clients_and_fix(host) {
   return "the buffers of its clients take " mebibytes(buffers[host]) ". The largest belong to " largest[host] ". If that client has " \
@@ -111,7 +111,7 @@ function clients_and_fix(host) {
 
 function share(host, bytes) { return int(100 * bytes / limit[host]) "%" }
 
-function mebibytes(bytes) { return sprintf("%.1f MiB", bytes / 2 ^ 20) }
+function mebibytes(bytes) { return sprintf("%.1f MiB", bytes / 1048576) }
 
 function cause_and_fix(reply, pod) {
   if (reply == "OOM") return "its data has reached redis.maxmemory. Delete keys, or raise that setting and apply it: pulumi up"

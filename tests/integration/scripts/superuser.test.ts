@@ -40,7 +40,7 @@ test("each script that runs psql lets it find only PostgreSQL's own names", () =
     .filter((file) => /\.(sh|ts|mjs|py)$/.test(file) && !file.includes("node_modules") && runsPsql(file));
   const others = running.filter((file) => !read(file).includes("search_path=pg_catalog,pg_temp"));
   expect(running).toContain("components/stores/postgresql/statefulset/common.sh");
-  expect(others.sort()).toEqual(Object.keys(exceptions));
+  expect(others.sort()).toEqual(Object.keys(exceptions).sort());
 });
 
 describe("PostgreSQL, whose application's login is stolen,", () => {

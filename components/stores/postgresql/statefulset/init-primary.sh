@@ -52,7 +52,7 @@ stop_private_server
 if [ "$code" -eq 0 ]; then
   rm -f "$lost_commits"
   log "the primary is prepared"
-elif printf '%s\n' "$output" | grep -Eq '^psql:[^ ]+ ERROR: +database is not accepting commands .*wraparound'; then
+elif printf '%s\n' "$output" | grep -Eq '^[^ ]+ ERROR: +database is not accepting commands .*wraparound'; then
   # The cure needs a running server, which also serves reads. These files make adopt-passwords.sh apply the passwords later.
   for role in app superuser; do echo pending >"$PGHOST/applied-$role"; done
   log "WARNING: the primary starts without that step, because PostgreSQL refuses writes to avoid a wraparound." \

@@ -220,7 +220,7 @@ describe("npm run connect -- pgbouncer", () => {
       const { code, stdout } = await poolerCheck();
       expect({ code, stdout }).toEqual({
         code: 1,
-        stdout: expect.stringMatching(/^the pooler .* is paused\./) as unknown,
+        stdout: expect.stringMatching(/^failure: \[pooler-not-serving\] the pooler .* is paused\./) as unknown,
       });
       expect(isServed).toBe(false);
       await follow(stdout);
@@ -254,9 +254,21 @@ describe("a password that somebody changed by hand", () => {
     tryExec(replica, ["sh", "/scripts/check.sh"], { container: "postgresql" });
 
   test.each<{ role: Role; check: () => Promise<Result>; message: RegExp }>([
-    { role: "nx_seller_operator", check: poolerCheck, message: /^PostgreSQL refuses the login of nx_seller_operator / },
-    { role: "postgres", check: poolerCheck, message: /^PostgreSQL refuses the login of postgres / },
-    { role: "repl_user", check: replicaCheck, message: /^the primary refuses the login of repl_user / },
+    {
+      role: "nx_seller_operator",
+      check: poolerCheck,
+      message: /^failure: \[login-refused\] PostgreSQL refuses the login of nx_seller_operator /,
+    },
+    {
+      role: "postgres",
+      check: poolerCheck,
+      message: /^failure: \[login-refused\] PostgreSQL refuses the login of postgres /,
+    },
+    {
+      role: "repl_user",
+      check: replicaCheck,
+      message: /^failure: \[login-refused\] the primary refuses the login of repl_user /,
+    },
   ])("of $role is told by the check, with the command that sets it", async ({ role, check, message }) => {
     expect(await check()).toEqual({ code: 0, stdout: "", stderr: "" });
     try {

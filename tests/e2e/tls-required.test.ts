@@ -10,7 +10,14 @@ test(
   "the exporters reach their stores",
   async () => {
     await startMonitoring();
-    const healthy = ["redis_up == 1", "kafka_brokers == 3", "probe_success == 1", "pg_up == 1", "pgbouncer_up == 1"];
+    const healthy = [
+      "redis_up == 1",
+      "kafka_brokers == 3",
+      "probe_success == 1",
+      `pg_up{standby=""} == 1`,
+      `pg_up{standby="true"} == 1`,
+      "pgbouncer_up == 1",
+    ];
     for (const expr of healthy)
       await eventually(async () => expect({ [expr]: await series(expr) }).not.toEqual({ [expr]: [] }), {
         timeout: 180,

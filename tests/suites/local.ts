@@ -40,9 +40,7 @@ export const localSuites: readonly Suite[] = [
     stack: "local",
     files: ["postgresql-failures", "postgresql-lost-server", "postgresql-pooler", "postgresql-promotion"],
     covers: [
-      ...["statefulset", "names.ts", "ownership.sql", "primary-problems.sql"].map(
-        (file) => `components/stores/postgresql/${file}`,
-      ),
+      ...["statefulset", "names.ts", "ownership.sql", "problems"].map((file) => `components/stores/postgresql/${file}`),
       "docs/pooling.md",
     ],
   },

@@ -19,6 +19,7 @@ const nothing = /^$/;
 const ownTest = { runBy: "support/runbook.ts" };
 const atRequired = { runBy: "support/tls/required.ts" };
 const atTheLimit = { runBy: "../integration/scripts/postgresql-wraparound.test.ts" };
+const withDamage = { runBy: "../integration/scripts/postgresql-aging.test.ts" };
 const noStrimzi = "the embedded cluster has no Strimzi, unless it is given its images";
 
 /** The blocks of each section, in the page's order. */
@@ -36,6 +37,9 @@ export const runbookBlocks: Readonly<Record<string, readonly Block[]>> = {
     { notRun: noStrimzi },
   ],
   "PostgreSQL is down": [{ prints: { Staging: [/LOG: /], Production: [/Cluster in healthy state/] } }],
+  "Queries are slow or hang": [{ prints: both(/calls +\| +mean_ms/, /\(10 rows\)/) }],
+  "A page is damaged": [withDamage, withDamage],
+  "A replica is late": [{ prints: both(/^ nx-postgresql-\S+ +\|.*\| \d+ \w+$/m) }],
   "Transaction IDs run out": [
     { prints: both(/nx_seller_core +\| +\d+ \| +\d+$/m, /slot +\| nx_debezium /) },
     atTheLimit,

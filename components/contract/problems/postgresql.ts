@@ -43,6 +43,36 @@ export const postgresqlProblems = {
     link: "docs/on-call.md#too-many-connections",
     alert: "BanaPostgresqlClientsWait",
   },
+  "lock-queue": {
+    headline: "Sessions are waiting for a lock",
+    link: "docs/on-call.md#queries-are-slow-or-hang",
+    alert: "BanaPostgresqlLockQueue",
+  },
+  "old-transaction": {
+    headline: "A transaction has been open for a long time",
+    link: "docs/on-call.md#queries-are-slow-or-hang",
+    alert: "BanaPostgresqlOldTransaction",
+  },
+  "transaction-ids": {
+    headline: "PostgreSQL is running out of transaction IDs",
+    link: "docs/on-call.md#transaction-ids-run-out",
+    alert: "BanaPostgresqlWraparound",
+  },
+  "sequence-limit": {
+    headline: "A sequence is running out of values",
+    link: "docs/on-call.md#a-sequence-runs-out",
+    alert: "BanaPostgresqlSequenceUsed",
+  },
+  "damaged-page": {
+    headline: "PostgreSQL has read damaged data",
+    link: "docs/on-call.md#a-page-is-damaged",
+    alert: "BanaPostgresqlDamagedPage",
+  },
+  "replica-late": {
+    headline: "A replica answers with old data",
+    link: "docs/on-call.md#a-replica-is-late",
+    alert: "BanaPostgresqlReplicaLate",
+  },
   "rights-differ": {
     headline: "A client's rights are not as declared",
     link: "docs/on-call.md#a-login-is-refused",

@@ -45,7 +45,8 @@ interface PostgresqlSignals {
   readonly transactions: string;
 }
 
-const exporterUp = `max by (${layer}) (pg_up{${persistent}})`;
+// The exporter of the replica has the label `standby`.
+const exporterUp = `max by (${layer}) (pg_up{${persistent}, standby=""})`;
 
 const onStatefulSets: PostgresqlSignals = {
   answers: exporterUp,
@@ -92,6 +93,24 @@ const archiveOf = (servers: string) => ({
   backupAge: `time() - max by (${layer}) (barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{${servers}})`,
 });
 
+/** What grows or gets stuck in a server that runs. Both implementations export the same queries, with their own prefix. */
+function agingOf(prefix: string, servers: string) {
+  const of = (metric: string) => `${prefix}_${metric}{${servers}}`;
+  const worst = (series: string) => `max by (${layer}) (${series})`;
+  return {
+    /** Used share of the transaction IDs or multixact IDs, only if autovacuum should have prevented it. */
+    overdueIds: `max by (${layer}, counter) (${of("id_age")} > ${of("id_warning_age")}) / 2^31`,
+    /** Used share of the fullest sequence. One scrape can miss a sequence that is locked, or that is one of very many. */
+    sequences: worst(`max_over_time(${of("sequence_used_ratio")}[10m])`),
+    /** Seconds that the slowest replica's replay is behind. */
+    replayLag: worst(of("replay_lag_seconds")),
+    /** Seconds of the longest wait for a lock, on any server. */
+    lockWait: worst(of("lock_wait_seconds")),
+    oldTransactions: worst(of("old_transactions")),
+    damagedDatabases: worst(of("damaged_databases")),
+  };
+}
+
 /** The signals of all servers, for dashboards. */
 export const postgresql: Readonly<Record<PostgresqlSettings["implementation"], PostgresqlSignals>> = {
   statefulset: onStatefulSets,
@@ -106,6 +125,7 @@ export function postgresqlInUse({ implementation, active, recovery }: Postgresql
   return {
     ...(implementation === "cloudnative-pg" ? onCloudNativePg(servers) : onStatefulSets),
     archive: archiveOf(servers),
+    aging: agingOf(implementation === "cloudnative-pg" ? "cnpg_bana" : "bana", servers),
   };
 }
 
@@ -240,7 +260,7 @@ export const jobBackupAge = ({ namespace, pods }: JobsEnd): string => {
 };
 
 /** Layers without this metric, which they had within a day; and any, if there is none at all. */
-export const missing = (metric: string) => {
-  const series = `${metric}{${ours}}`;
+export const missing = (metric: string, labels = "") => {
+  const series = `${metric}{${ours}${labels}}`;
   return `(absent(${series}) or group by (${layer}) (last_over_time(${series}[1d])) unless group by (${layer}) (${series}))`;
 };

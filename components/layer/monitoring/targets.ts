@@ -5,7 +5,11 @@ import { exporter as strimziExporter, nodeMetrics } from "../../stores/kafka/str
 import { certManagerController, strimzi } from "../operators/endpoints.ts";
 import { installsCertManager, installsStrimzi, usesCloudNativePg, usesStrimzi } from "../operators/installed.ts";
 import { database, poolers } from "../../stores/postgresql/cloudnative-pg/endpoints.ts";
-import { pgbouncerExporter, postgresqlExporter } from "../../stores/postgresql/statefulset/exporters/endpoints.ts";
+import {
+  pgbouncerExporter,
+  postgresqlExporter,
+  replicaExporter,
+} from "../../stores/postgresql/statefulset/exporters/endpoints.ts";
 import { redisExporter } from "../../stores/redis/endpoint.ts";
 import { searchWorkers } from "../../stores/search/endpoint.ts";
 import { typesense, typesenseExporter, urlAt } from "../../stores/typesense/endpoint.ts";
@@ -36,6 +40,7 @@ const postgresql = (settings: TargetSettings): readonly Target[] =>
       ]
     : [
         { name: "postgresql-exporter", endpoint: postgresqlExporter, of: "PostgreSQL's primary" },
+        { name: "postgresql-standby-exporter", endpoint: replicaExporter, of: "PostgreSQL's replica" },
         { name: "pgbouncer-exporter", endpoint: pgbouncerExporter, of: "the pooler" },
       ];
 

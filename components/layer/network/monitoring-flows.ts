@@ -4,11 +4,12 @@ import { kafka, kafkaExporter } from "../../stores/kafka/statefulset/endpoint.ts
 import { exporter as strimziExporter, kafkaNodes } from "../../stores/kafka/strimzi/endpoints.ts";
 import { targets, type TargetSettings } from "../monitoring/targets.ts";
 import { usesCloudNativePg, usesStrimzi } from "../operators/installed.ts";
-import { primary } from "../../stores/postgresql/statefulset/endpoints.ts";
+import { primary, replica } from "../../stores/postgresql/statefulset/endpoints.ts";
 import {
   metricsInit,
   pgbouncerExporter,
   postgresqlExporter,
+  replicaExporter,
 } from "../../stores/postgresql/statefulset/exporters/endpoints.ts";
 import { pgbouncer } from "../../stores/postgresql/statefulset/pooler/endpoint.ts";
 import { redis, redisExporter } from "../../stores/redis/endpoint.ts";
@@ -55,6 +56,13 @@ const postgresqlExporterFlows: readonly Flow[] = [
     egress: "allow-exporter-to-primary",
     ingress: "allow-from-exporter",
     reason: "The exporter reads the statistics of the primary.",
+  },
+  {
+    from: replicaExporter,
+    to: replica,
+    egress: "allow-exporter-to-replica",
+    ingress: "allow-replica-from-exporter",
+    reason: "The exporter reads the statistics of the replica.",
   },
   {
     from: metricsInit,

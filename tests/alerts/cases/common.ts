@@ -71,6 +71,7 @@ const certificates: readonly Case[] = [
 
 const targets = (labels = "") => ({
   [`pg_up${persistent(`instance="exporter"${labels}`)}`]: always(1),
+  [`pg_up${persistent(`standby="true"${labels}`)}`]: always(1),
   [`pgbouncer_up${persistent(`instance="exporter"${labels}`)}`]: always(1),
   [`redis_up${broker(`instance="exporter"${labels}`)}`]: always(1),
   [`kafka_brokers${broker(`instance="exporter"${labels}`)}`]: always(3),
@@ -138,6 +139,12 @@ export const commonCases: readonly Case[] = [
     stack: "staging",
     when: "an exporter is gone",
     series: { ...targets(), [`pg_up${persistent('instance="exporter"')}`]: [1, "gone"] },
+  },
+  {
+    alert: "BanaMetricsMissing",
+    stack: "staging",
+    when: "the exporter of PostgreSQL's replica is gone",
+    series: { ...targets(), [`pg_up${persistent('standby="true"')}`]: [1, "gone"] },
   },
   {
     alert: "BanaMetricsMissing",

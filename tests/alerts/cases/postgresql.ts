@@ -20,7 +20,7 @@ const staging: readonly Case[] = [
     alert: "BanaPostgresqlDown",
     stack: "staging",
     when: "the primary does not answer",
-    series: { [up]: [1, 0] },
+    series: { [up]: [1, 0], [`pg_up${persistent('standby="true"')}`]: always(1) },
   },
   {
     alert: "BanaPostgresqlDown",

@@ -54,9 +54,9 @@ export class Container {
   start(argv: readonly string[], env: Texts = {}): Started {
     // As in a container, the root is a mount point: Java looks for one when it measures a folder's volume.
     const inside =
-      'mount --bind "$1" "$1"; hostname localhost; for folder in /dev /proc; do mount --rbind "$folder" "$1$folder"; done; mount --bind "$2" "$1/tmp"; ' +
+      'mount --bind "$1" "$1"; hostname localhost; for folder in /dev /proc; do mkdir -p "$1$folder"; mount --rbind "$folder" "$1$folder"; done; mount --bind "$2" "$1/tmp"; ' +
       'root=$1; shift 2; exec /usr/sbin/chroot --userspec="$0:$0" "$root" "$@"';
-    const uid = String(this.#image.filesystem.users?.[0]?.uid);
+    const uid = String(this.#image.filesystem.users?.[0]?.uid ?? this.#image.config.user?.split(":")[0]);
     const child = spawn("unshare", ["--mount", "--uts", "sh", "-ec", inside, uid, this.#root, this.#tmp, ...argv], {
       env: { ...this.#image.config.env, ...env },
       detached: true,

@@ -98,6 +98,34 @@ describe("the application gets connections beside", () => {
   });
 });
 
+test("the checks of both poolers say plainly that a pool is used up", async () => {
+  const pgbouncer = { defaultPoolSize: 25, maxDatabaseConnections: 25, idleTransactionTimeout: 0 };
+  await start(onStatefulSets(settingsWith({ pgbouncer })));
+  const env = {
+    ...{ CREDENTIALS: "/tmp/credentials", USERLIST: "/tmp/userlist.txt", DATABASE: database },
+    ...{ LISTEN_PORT: String(port), PRIMARY_HOST: "127.0.0.1", PRIMARY_PORT: String(primary.port) },
+    // The operator's pooler has its admin console in the environment.
+    ...{ PGHOST: "127.0.0.1", PGPORT: String(port), PGDATABASE: "pgbouncer", PGUSER: "postgres" },
+  };
+  const operated = readFileSync(
+    path.resolve(import.meta.dirname, "../../../components/stores/postgresql/cloudnative-pg/check-pooler.sh"),
+    "utf8",
+  );
+  pod.mount("scripts", { "check.sh": operated.replaceAll("cat /credentials/", "cat /tmp/credentials/app/") });
+  const checks = () =>
+    Promise.all([
+      pod.run(["sh", "/tmp/config/check.sh"], env),
+      pod.run(["sh", "/tmp/scripts/check.sh"], { ...env, PGPASSWORD: "postgres-first" }),
+    ]);
+  expect(await checks()).toEqual([0, 0].map((code) => ({ code, output: "" })));
+  await crowd(application, database, 25);
+  for (const { code, output } of await checks()) {
+    expect(code).toBe(1);
+    expect(output).toMatch(/^failure: \[pooler-not-serving\] nx_seller_operator gets no answer .*\(waited \d+ s\)/);
+    expect(output).not.toContain("Terminated");
+  }
+});
+
 test("a primary and a pooler that no update restarts follow their Secrets", async () => {
   await start(onStatefulSets(settingsWith()));
   expect(primary.script("alive.sh")).toEqual({ code: 0, output: "" });

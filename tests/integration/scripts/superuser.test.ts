@@ -107,7 +107,12 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     // Before the first heartbeat, no table needs to be sent.
     primary.sql("insert into debezium.heartbeat default values");
     primary.sql("set event_triggers = off; create table sale.foreign_owned ()");
-    const found = { code: 1, output: expect.stringMatching(/^not owned by the application: table sale.foreign_owned/) };
+    const found = {
+      code: 1,
+      output: expect.stringMatching(
+        /^failure: \[foreign-owner\] not owned by the application: table sale.foreign_owned/,
+      ),
+    };
     expect(primary.script("check.sh")).toEqual(found);
     expect(primary.run("sh", path.join(operated, "check.sh"), "1", "0", "15")).toEqual(found);
     expect(prepareCapture()).toEqual(well);
@@ -155,7 +160,12 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     const { primary } = pair;
     primary.sql(`create collation sale.vi (provider = icu, locale = 'vi', version = '1.0');
       create table sale.names (name text collate sale.vi primary key)`);
-    const found = { code: 1, output: expect.stringMatching(/^the sort order of collation sale.vi may have changed/) };
+    const found = {
+      code: 1,
+      output: expect.stringMatching(
+        /^failure: \[sort-order-changed\] the sort order of collation sale.vi may have changed/,
+      ),
+    };
     expect(primary.script("check.sh")).toEqual(found);
     expect(primary.run("sh", path.join(operated, "check.sh"), "1", "0", "15")).toEqual(found);
     const [commands = ""] = /^reindex [^`]*/m.exec(read("docs/operations.md")) ?? [];
@@ -176,7 +186,10 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     primary.sql("select pg_catalog.pg_reload_conf()");
     expect(write()).not.toBe(0);
     const found = primary.script("check.sh");
-    expect(found).toEqual({ code: 1, output: expect.stringMatching(/^the application's transactions are read-only/) });
+    expect(found).toEqual({
+      code: 1,
+      output: expect.stringMatching(/^failure: \[postgresql-read-only\] the application's transactions are read-only/),
+    });
     expect(primary.run("sh", path.join(operated, "check.sh"), "1", "0", "15")).toEqual(found);
     const [command = ""] = detailsOf(found.output).flatMap((detail) =>
       typeof detail === "string" ? [] : detail.command,
@@ -197,7 +210,12 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
   test("is told when the WAL that a slot may retain no longer fits beside the data", () => {
     const { primary } = pair;
     const [small, large] = [String(510 * 2 ** 20), String(2 ** 30)];
-    const found = { code: 1, output: expect.stringMatching(/^the volume \(510 MB\) can fill .* WAL may take 500 MB/) };
+    const found = {
+      code: 0,
+      output: expect.stringMatching(
+        /^warning: \[volume-can-fill\] the volume \(510 MB\) can fill .* WAL may take 500 MB/,
+      ),
+    };
     expect(primary.script("check.sh", small)).toEqual(found);
     expect(primary.run("sh", path.join(operated, "check.sh"), "1", "0", "15", small)).toEqual(found);
     expect(primary.script("check.sh", large)).toEqual(well);

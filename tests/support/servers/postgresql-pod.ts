@@ -16,8 +16,9 @@ const components = path.resolve(import.meta.dirname, "../../../components/stores
 export const scripts = mkdtempSync(path.join(tmpdir(), "postgresql-scripts-"));
 cpSync(path.join(components, "statefulset"), scripts, { recursive: true });
 /** Of both implementations. */
-export const sharedFiles = ["ownership.sql", "primary-problems.sql"];
-for (const file of sharedFiles) cpSync(path.join(components, file), path.join(scripts, file));
+export const sharedFiles = ["ownership.sql", ...readdirSync(path.join(components, "problems"))];
+cpSync(path.join(components, "ownership.sql"), path.join(scripts, "ownership.sql"));
+cpSync(path.join(components, "problems"), scripts, { recursive: true });
 cpSync(path.join(components, "../common"), scripts, { recursive: true });
 // The server's user reads them.
 chmodSync(scripts, 0o755);

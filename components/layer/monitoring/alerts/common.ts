@@ -79,7 +79,13 @@ const sources = (settings: Settings): readonly string[] => [
   "kube_statefulset_replicas",
 ];
 
-const named = (metric: string) => `label_replace(${missing(metric)}, "metric", "${metric}", "", "")`;
+const named = (name: string, expr: string) => `label_replace(${expr}, "metric", "${name}", "", "")`;
+
+/** Both of PostgreSQL's exporters have `pg_up`, and one must not stand in for the other. */
+const missingSource = (metric: string): string =>
+  metric === "pg_up"
+    ? `${named(metric, missing(metric, ', standby=""'))} or ${named(`${metric} of the replica`, missing(metric, ', standby="true"'))}`
+    : named(metric, missing(metric));
 
 /** Alerts that belong to no single store. */
 export function commonAlerts(settings: Settings, tlsExpires?: string): readonly Alert[] {
@@ -121,7 +127,7 @@ export function commonAlerts(settings: Settings, tlsExpires?: string): readonly 
     {
       name: "BanaMetricsMissing",
       summary: "Prometheus has no {{ $labels.metric }}: alerts that depend on it cannot fire",
-      expr: sources(settings).map(named).join(" or "),
+      expr: sources(settings).map(missingSource).join(" or "),
       for: "10m",
       severity: "warning",
       command: "kubectl get pods --all-namespaces --selector app.kubernetes.io/part-of=bana-data-layer",

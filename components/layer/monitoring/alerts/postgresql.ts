@@ -4,6 +4,7 @@ import { usesBarmanCloud, usesCloudNativePg } from "../../operators/installed.ts
 import { drill, drillName } from "../../../stores/postgresql/cloudnative-pg/endpoints.ts";
 import { layer, postgresqlInUse } from "../signals.ts";
 import type { Alert } from "./alert.ts";
+import { agingAlerts } from "./postgresql-aging.ts";
 
 const kubectl = "kubectl --namespace nx-persistent";
 const pods = `${kubectl} get pods --output wide`;
@@ -73,6 +74,7 @@ export function postgresqlAlerts(settings: Settings): readonly Alert[] {
         "select pid, state, now() - xact_start, left(query, 50) from pg_stat_activity order by xact_start",
       ),
     },
+    ...agingAlerts(settings),
     {
       name: "BanaCaptureStopped",
       summary: "Change events are over a minute behind: recent commits have reached neither Kafka nor search",

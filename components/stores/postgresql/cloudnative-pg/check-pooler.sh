@@ -3,32 +3,38 @@
 # there is one. The container's environment has the admin console's address, and /credentials has the application's Secret.
 set -eu
 
-problem() {
-  echo "$*" | tr -s '\n ' ' ' | sed 's/ $/\n/'
+# failure CODE WORD...
+failure() {
+  code=$1
+  shift
+  printf 'failure: [%s] %s\n' "$code" "$*" | tr -s '\n ' ' ' | sed 's/ $/\n/'
   exit 1
 }
 
-pod=$(cat /etc/hostname)
+pod=$(uname -n)
 state=$(psql --no-psqlrc --quiet --tuples-only --no-align --expanded --command='show state' 2>&1 &&
   psql --no-psqlrc --quiet --tuples-only --no-align --expanded --command='show databases' 2>&1) ||
-  problem "the admin console does not answer: $state"
+  failure pooler-not-serving "the admin console does not answer: $state"
 # PAUSE without a database is a state of the pooler, with one of the database.
 if printf '%s\n' "$state" | grep -A 1 -x 'key|paused' | grep -qx 'value|yes' || printf '%s\n' "$state" | grep -qx 'paused|1'; then
-  problem "the pooler $pod is paused. Resume it: kubectl exec --namespace nx-persistent $pod --container pgbouncer -- psql --command=resume"
+  failure pooler-not-serving "the pooler $pod is paused. Resume it: kubectl exec --namespace nx-persistent $pod --container pgbouncer -- psql --command=resume"
 fi
 
 role=$(cat /credentials/username)
-error=$(PGPASSWORD=$(cat /credentials/password) timeout 10 psql --no-psqlrc --host=127.0.0.1 --username="$role" \
-  --dbname=nx_seller_core --output=/dev/null --command='select 1' 2>&1) && exit
+# If psql runs out of time, the shell would print its own word for the signal.
+{
+  error=$(PGPASSWORD=$(cat /credentials/password) timeout 10 psql --no-psqlrc --host=127.0.0.1 --username="$role" \
+    --dbname=nx_seller_core --output=/dev/null --command='select 1' 2>&1)
+} 2>/dev/null && exit
 case $error in
   # The operator sets the password only when the Secret has a new version, and the kubelet updates a mounted Secret with a delay.
   *'authentication failed'*)
-    problem "PostgreSQL refuses the login of $role with the password of its Secret. Unless the role is locked out, or the password" \
+    failure login-refused "PostgreSQL refuses the login of $role with the password of its Secret. Unless the role is locked out, or the password" \
       "was rotated in the last two minutes, have it set again: kubectl annotate secret --namespace nx-persistent" \
       "nx-postgresql-app-secret --overwrite bana.data/reloaded=$(date +%s)"
     ;;
   *)
-    problem "$role gets no answer through the pooler $pod (${error:-waited 10 s}). Unless PostgreSQL is down, see" \
+    failure pooler-not-serving "$role gets no answer through the pooler $pod (${error:-waited 10 s}). Unless PostgreSQL is down, see" \
       '"Too many connections" in docs/on-call.md'
     ;;
 esac

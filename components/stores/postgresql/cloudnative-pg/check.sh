@@ -1,17 +1,16 @@
 #!/bin/sh
 # Check of `npm run status`, in the primary's container: check.sh SERVERS SYNCHRONOUS MINUTES [BYTES]. Prints each problem of the
-# cluster on a line, with the command that fixes it, and exits 1 if there is any. WAL should be archived after MINUTES, and BYTES
-# is the declared size of the volume.
+# cluster on a line, with the command that fixes it, and exits 1 if one of them is a failure. WAL should be archived after
+# MINUTES, and BYTES is the declared size of the volume.
 set -eu
 servers=$1 synchronous=$2 minutes=$3 bytes=${4:-}
 here=${0%/*}
 . "$here/common.sh"
+# shellcheck source=../problems/problems.sh
+. "$here/problems.sh"
 
-healthy=true
-problem() {
-  echo "$*"
-  healthy=false
-}
+require_server
+check_server "$(uname -n)" sql
 
 pods="kubectl get pods --namespace nx-persistent --selector cnpg.io/podRole=instance --output wide"
 log="kubectl logs --namespace nx-persistent service/nx-postgresql-primary --container postgres --tail=100"
@@ -22,7 +21,7 @@ if [ "$streaming" -lt $((servers - 1)) ]; then
   failover=
   [ "$synchronous" -eq 0 ] || [ $((streaming + synchronous)) -ge "$servers" ] ||
     failover=" Until more do, none takes over from a lost primary."
-  problem "$streaming of $((servers - 1)) replicas stream from the primary.$failover A server comes back when its node does;" \
+  failure replica-not-streaming "$streaming of $((servers - 1)) replicas stream from the primary.$failover A server comes back when its node does;" \
     "if the node is lost for good, or the operator has fenced the server, see docs/production.md, \"Replace a server\". Find it: $pods"
 fi
 
@@ -34,45 +33,49 @@ absent=$(ask "select replace(substr(slot_name, 7), '_', '-') from pg_replication
                order by 1")
 for replica in $absent; do
   if [ "$synchronous" -gt 0 ] && [ "$streaming" -ge "$synchronous" ]; then
-    problem "change events wait for replica $replica, because the watchdog does not advance its slot. See why:" \
+    failure capture-delayed "change events wait for replica $replica, because the watchdog does not advance its slot. See why:" \
       "kubectl logs --namespace nx-persistent deployment/nx-postgresql-watchdog --tail=20"
   else
-    problem "change events wait for replica $replica until it streams again or is replaced: without synchronous replicas," \
+    failure capture-delayed "change events wait for replica $replica until it streams again or is replaced: without synchronous replicas," \
       "a failover could take their commits back"
   fi
 done
 
 waiting=$(ask "select count(*) from pg_stat_activity where wait_event = 'SyncRep' and state_change < now() - interval '10 seconds'")
 if [ "$synchronous" -gt "$streaming" ]; then
-  problem "commits wait: $synchronous replicas must have each commit (postgresql.synchronousReplicas), and $streaming stream." \
+  failure commits-waiting "commits wait: $synchronous replicas must have each commit (postgresql.synchronousReplicas), and $streaming stream." \
     "Find out why: $pods"
 elif [ "$waiting" -gt 0 ]; then
-  problem "$waiting commits have waited for more than 10 s for a replica. See: $log"
+  failure commits-waiting "$waiting commits have waited for more than 10 s for a replica. See: $log"
 fi
 
 lost=$(ask "select string_agg(slot_name, ', ') from pg_replication_slots where slot_type = 'physical' and wal_status in ('unreserved', 'lost')")
 if [ -n "$lost" ]; then
-  problem "the slot $lost has lost WAL: its replica fell further behind than postgresql.maxSlotWalKeepSize. If it does not" \
+  failure replica-not-streaming "the slot $lost has lost WAL: its replica fell further behind than postgresql.maxSlotWalKeepSize. If it does not" \
     "catch up from the archive, delete its pod and volume claim, and the operator clones it again: $pods"
 fi
 
+on_replica() {
+  sql_on "$address" "$@"
+}
+
+has_slot=$(ask "select count(*) from pg_replication_slots where slot_name = 'nx_debezium'")
 replicas=$(ask "select application_name || '/' || host(client_addr) from pg_stat_replication
-                 where usename = 'streaming_replica' and state = 'streaming'
-                   and exists (select from pg_replication_slots where slot_name = 'nx_debezium')")
+                 where usename = 'streaming_replica' and state = 'streaming' order by 1")
 for replica in $replicas; do
-  if ! copied=$(ask_other "${replica#*/}" "select count(*) from pg_replication_slots where slot_name = 'nx_debezium'
+  pod=${replica%/*} address=${replica#*/}
+  if ! copied=$(ask_other "$address" "select count(*) from pg_replication_slots where slot_name = 'nx_debezium'
       and synced and not temporary and wal_status <> 'lost' and not conflicting" 2>&1); then
-    problem "${replica%/*} could not be asked for its copy of Debezium's slot: $(printf '%s' "$copied" | tr '\n' ' ')"
-  elif [ "$copied" != 1 ]; then
-    problem "${replica%/*} has no usable copy of Debezium's slot: if it became the primary now, changes would" \
+    failure check-failed "$pod could not be asked for its copy of Debezium's slot, or for its own problems: $copied"
+    continue
+  elif [ "$has_slot" = 1 ] && [ "$copied" != 1 ]; then
+    failure slot-not-copied "$pod has no usable copy of Debezium's slot: if it became the primary now, changes would" \
       "be missing from Kafka. The copy takes a minute or two after a switchover or a new start; if this line stays:" \
-      "kubectl logs --namespace nx-persistent ${replica%/*} --container postgres --tail=100"
+      "kubectl logs --namespace nx-persistent $pod --container postgres --tail=100"
   fi
+  check_server "$pod" on_replica
 done
 
-archive=$(sql --file="$here/archive-problems.sql" --set=minutes="$minutes")
-[ -z "$archive" ] || problem "$archive. Drain no node and switch no primary over until then: the former primary would not come back"
-
-others=$(sql --file="$here/primary-problems.sql" --dbname=nx_seller_core --set=declared="$bytes")
-[ -z "$others" ] || problem "$others"
+report "$(in_database postgres --set=minutes="$minutes" --file="$here/archive-problems.sql")"
+check_databases nx_seller_core "$bytes"
 "$healthy"

@@ -13,9 +13,17 @@ ask() {
   sql --command="$1"
 }
 
-# ask_other HOST QUERY: on another server, over the connection that replication uses.
-ask_other() {
+# sql_on HOST OPTION...: on another server, over the connection that replication uses. Its role reads statistics, and only in the
+# database postgres.
+sql_on() {
+  other=$1
+  shift
   certificate=/controller/certificates/streaming_replica
   PGSSLMODE=${PGSSLMODE:-verify-ca} PGSSLROOTCERT=${certificate%/*}/server-ca.crt \
-    sql --command="$2" "host=$1 user=streaming_replica connect_timeout=3 sslcert=$certificate.crt sslkey=$certificate.key"
+    sql "$@" "host=$other user=streaming_replica connect_timeout=3 sslcert=$certificate.crt sslkey=$certificate.key"
+}
+
+# ask_other HOST QUERY
+ask_other() {
+  sql_on "$1" --command="$2"
 }

@@ -11,6 +11,7 @@ import { service } from "../../../kubernetes/objects/service.ts";
 import { RoleSecret } from "../../common/passwords/role-secret.ts";
 import { database, roles } from "../names.ts";
 import { timezone } from "../parameters.ts";
+import { problemFiles } from "../problems/files.ts";
 import { postgresqlTransport, type PostgresqlTransport } from "../transport.ts";
 import type { StoreContext } from "../../common/context.ts";
 import { sqlJob } from "../../common/sql-job.ts";
@@ -100,12 +101,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       "archive-problems.sql",
       virtualHostedFile,
     ]);
-    const scripts = configMap(
-      scriptsName,
-      { namespace },
-      { ...checks, ...readFiles(sharedFolder, ["primary-problems.sql"]) },
-      own,
-    );
+    const scripts = configMap(scriptsName, { namespace }, { ...checks, ...problemFiles() }, own);
     const queries = readFiles(sharedFolder, [metricQueries.key]);
     const metrics = opaqueSecret(metricQueries.name, { namespace }, queries, own);
     const backups =

@@ -17,6 +17,7 @@ import { database, roles } from "../names.ts";
 import { timezone } from "../parameters.ts";
 import type { StoreContext } from "../../common/context.ts";
 import { unloggedSession } from "../../common/sql-job.ts";
+import { problemFiles } from "../problems/files.ts";
 import { postgresqlTransport, type PostgresqlTransport } from "../transport.ts";
 import { headlessName, postgresql, primary, replica, server } from "./endpoints.ts";
 import { PostgresqlExporters } from "./exporters/exporters.ts";
@@ -120,7 +121,8 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
       ...readFiles(import.meta.dirname, scripts),
       // Also at `offered`, where a pod of `required` may still restart.
       ...(args.tls && readFiles(import.meta.dirname, ["pg_hba-tls.conf"])),
-      ...readFiles(shared, ["ownership.sql", "primary-problems.sql"]),
+      ...readFiles(shared, ["ownership.sql"]),
+      ...problemFiles(),
       ...unloggedSession(),
     };
     const config = configMap(scriptsName, postgresql, files, own);

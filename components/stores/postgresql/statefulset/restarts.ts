@@ -1,4 +1,5 @@
 import { checksum, type Files } from "../../../kubernetes/objects/config-files.ts";
+import { problemFiles } from "../problems/files.ts";
 
 /** Read anew whenever they run, or only by a server whose role changes, which restarts it: a change needs no restart. */
 const withoutRestart = [
@@ -8,7 +9,6 @@ const withoutRestart = [
   "alive.sh",
   "alive-replica.sh",
   "check.sh",
-  "primary-problems.sql",
   "stop.sh",
   "promote.sh",
 ];
@@ -21,6 +21,6 @@ const ofOtherRole = {
 
 /** A digest of the files that restart a server of this role when they change. */
 export function checksumFor(role: keyof typeof ofOtherRole, files: Files): string {
-  const others = [...withoutRestart, ...ofOtherRole[role]];
+  const others = [...withoutRestart, ...Object.keys(problemFiles()), ...ofOtherRole[role]];
   return checksum(Object.fromEntries(Object.entries(files).filter(([name]) => !others.includes(name))));
 }

@@ -9,6 +9,13 @@ export const postgresqlExporter = {
   ports: { metrics: 9187 },
 } as const satisfies Endpoint;
 
+/** The exporter of what only the replica knows about itself. */
+export const replicaExporter = {
+  namespace,
+  pods: { "app.kubernetes.io/name": "nx-postgresql-standby-exporter" },
+  ports: { metrics: 9187 },
+} as const satisfies Endpoint;
+
 /** The exporter of the pooler's metrics. */
 export const pgbouncerExporter = {
   namespace,

@@ -1,5 +1,4 @@
 import * as pulumi from "@pulumi/pulumi";
-import path from "node:path";
 import { hostAndPort } from "../../../../contract/address.ts";
 import type { PostgresqlStore } from "../../../../contract/stores.ts";
 import { checksum, readFiles } from "../../../../kubernetes/objects/config-files.ts";
@@ -11,7 +10,8 @@ import { database } from "../../names.ts";
 import type { StoreContext } from "../../../common/context.ts";
 import { sqlJob } from "../../../common/sql-job.ts";
 import type { PostgresqlTransport } from "../../transport.ts";
-import { metricsInit, pgbouncerExporter, postgresqlExporter } from "./endpoints.ts";
+import { metricsInit, pgbouncerExporter, postgresqlExporter, replicaExporter } from "./endpoints.ts";
+import { exporterArguments, queryFiles } from "./queries.ts";
 
 const job = "nx-postgresql-metrics-init";
 const queriesName = "nx-postgresql-metrics";
@@ -30,12 +30,12 @@ const login = (secret: RoleSecret, user: string, password: string): Readonly<Rec
   [password]: { secret: secret.secretName, key: "password" },
 });
 
-/** Exporters of the primary's and the pooler's metrics, and their role. */
+/** Exporters of the servers' and the pooler's metrics, and their role. */
 export class PostgresqlExporters extends pulumi.ComponentResource {
   constructor(name: string, args: PostgresqlExportersArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:PostgresqlExporters", name, {}, opts);
     const { exporters: settings, image } = args;
-    const { primary, pooled, primaryReady, transport } = args.postgresql;
+    const { pooled, primaryReady, transport } = args.postgresql;
     const own = { parent: this };
     const [tls, ssl] = [transport.clientPod({}), transport.exporterQuery];
     const checksums = { login: args.login.checksum };
@@ -53,29 +53,31 @@ export class PostgresqlExporters extends pulumi.ComponentResource {
       },
       { ...own, dependsOn: [primaryReady, args.login] },
     );
-    const queries = readFiles(path.join(import.meta.dirname, "../.."), ["metrics.yaml"]);
+    const queries = queryFiles();
     const config = configMap(queriesName, postgresqlExporter, queries, own);
-    exporter(
-      "nx-postgresql-exporter",
-      {
-        endpoint: postgresqlExporter,
-        settings,
-        tls,
-        image: image("postgresqlExporter"),
-        checksums: { ...checksums, files: checksum(queries) },
-        volumes: { "/queries": configFiles(queriesName) },
-        args: [
-          "--extend.query-path=/queries/metrics.yaml",
-          // They would add some thirty series for each of the application's tables.
-          ...["--no-collector.stat_user_tables", "--no-collector.statio_user_tables"],
-        ],
-        env: {
-          ...login(args.login, "DATA_SOURCE_USER", "DATA_SOURCE_PASS"),
-          DATA_SOURCE_URI: `${hostAndPort(primary)}/${database}?${ssl}&search_path=pg_catalog`,
+    const servers = [
+      ["primary", postgresqlExporter],
+      ["replica", replicaExporter],
+    ] as const;
+    for (const [server, endpoint] of servers) {
+      exporter(
+        endpoint.pods["app.kubernetes.io/name"],
+        {
+          endpoint,
+          settings,
+          tls,
+          image: image("postgresqlExporter"),
+          checksums: { ...checksums, files: checksum(queries) },
+          volumes: { "/queries": configFiles(queriesName) },
+          args: exporterArguments("/queries")[server],
+          env: {
+            ...login(args.login, "DATA_SOURCE_USER", "DATA_SOURCE_PASS"),
+            DATA_SOURCE_URI: `${hostAndPort(args.postgresql[server])}/${database}?${ssl}&search_path=pg_catalog`,
+          },
         },
-      },
-      { ...own, dependsOn: [ready, config] },
-    );
+        { ...own, dependsOn: [ready, config] },
+      );
+    }
     exporter(
       "nx-pgbouncer-exporter",
       {

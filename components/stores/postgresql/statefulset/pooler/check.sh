@@ -5,16 +5,25 @@ set -eu
 . "$(dirname "$0")/login.sh"
 
 healthy=true
-problem() {
-  echo "$*"
+# failure CODE WORD...
+failure() {
+  code=$1
+  shift
+  printf 'failure: [%s] %s\n' "$code" "$*"
   healthy=false
+}
+
+# reason OUTPUT: what psql has said, on one line. If it has run out of time, there is only the shell's word for the signal.
+reason() {
+  said=$(printf '%s\n' "$1" | sed '/^Terminated/d' | tr -s '\n\t' ' ' | sed 's/ *$//')
+  printf '%s' "${said:-waited 6 s}"
 }
 
 console() {
   psql_as superuser 127.0.0.1 "$LISTEN_PORT" pgbouncer --expanded --command="$1"
 }
 
-pod=$(cat /etc/hostname)
+pod=$(uname -n)
 # on_console COMMAND: prints the command line that runs it on this pod's admin console.
 on_console() {
   echo "kubectl exec --namespace nx-persistent $pod --container pgbouncer -- sh -c '. $(dirname "$0")/login.sh;" \
@@ -23,9 +32,9 @@ on_console() {
 
 # PAUSE without a database is a state of the pooler, with one of the database.
 if ! state=$(console 'show state' 2>&1 && console 'show databases' 2>&1); then
-  problem "the admin console does not answer: $(printf '%s' "$state" | tr '\n' ' ')"
+  failure pooler-not-serving "the admin console does not answer: $(reason "$state")"
 elif printf '%s\n' "$state" | grep -A 1 -x 'key|paused' | grep -qx 'value|yes' || printf '%s\n' "$state" | grep -qx 'paused|1'; then
-  problem "the pooler $pod is paused. Resume it: $(on_console resume)"
+  failure pooler-not-serving "the pooler $pod is paused. Resume it: $(on_console resume)"
   exit 1
 fi
 
@@ -36,14 +45,14 @@ for directory in "$CREDENTIALS"/*; do
   if ! error=$(psql_as "$role" "$PRIMARY_HOST" "$PRIMARY_PORT" "$DATABASE" --output=/dev/null --command='select 1' 2>&1); then
     case $error in
       *'password authentication failed'* | *'does not exist'* | *'not permitted to log in'*)
-        problem "PostgreSQL refuses the login of $name with the password of its Secret. A restart of the primary sets" \
+        failure login-refused "PostgreSQL refuses the login of $name with the password of its Secret. A restart of the primary sets" \
           "both again: kubectl delete pod --namespace nx-persistent --selector" \
           "app.kubernetes.io/name=postgresql,app.kubernetes.io/component=primary"
         ;;
-      *) problem "$name cannot log in to PostgreSQL: $(printf '%s' "$error" | tr '\n' ' ')" ;;
+      *) failure postgresql-unhealthy "$name cannot log in to PostgreSQL: $(reason "$error")" ;;
     esac
   elif ! error=$(psql_as "$role" 127.0.0.1 "$LISTEN_PORT" "$DATABASE" --output=/dev/null --command='select 1' 2>&1); then
-    problem "$name gets no answer through the pooler. $(printf '%s' "$error" | tr '\n' ' '). What it waits for:" \
+    failure pooler-not-serving "$name gets no answer through the pooler ($(reason "$error")). What it waits for:" \
       "$(on_console 'show pools')"
   fi
 done

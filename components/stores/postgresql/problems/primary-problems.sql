@@ -1,13 +1,13 @@
 -- What `npm run status` asks a primary of either implementation, in the application's database: a line for each problem, with
 -- its fix. The variable `declared` has postgresql.storage in bytes, or nothing.
-select format('not owned by the application: %s. Hand over: kubectl exec --namespace nx-persistent service/nx-postgresql-primary'
+select format('failure: [foreign-owner] not owned by the application: %s. Hand over: kubectl exec --namespace nx-persistent service/nx-postgresql-primary'
          ' -- psql --username=postgres --dbname=%s --command ''select data_layer.hand_over(object) from data_layer.foreign_owned as object''',
          string_agg(pg_describe_object(classid, objid, 0), ', '), current_database())
   from data_layer.foreign_owned having count(*) > 0;
 
 -- A server that is read-only by default passes every probe. The database's owner is the application's role, and the most specific
 -- setting applies to its sessions.
-select format('the application''s transactions are read-only, because default_transaction_read_only is on. Reset it: kubectl exec'
+select format('failure: [postgresql-read-only] the application''s transactions are read-only, because default_transaction_read_only is on. Reset it: kubectl exec'
          ' --namespace nx-persistent service/nx-postgresql-primary -- psql --username=postgres --dbname=postgres'
          ' --command ''set default_transaction_read_only = off'' --command ''alter %s reset default_transaction_read_only'''
          ' --command ''select pg_reload_conf()''. Open sessions can keep the old value, so then delete the poolers'' pods, one at a time', scope)
@@ -23,7 +23,7 @@ select format('the application''s transactions are read-only, because default_tr
 
 -- They go with `drop schema public cascade`. As in reconcile/extensions.sql, the fix runs their scripts where the application cannot
 -- have left objects.
-select format('extensions are missing, probably because the schema public was dropped: %s. Create them again: kubectl exec --namespace'
+select format('failure: [extensions-missing] extensions are missing, probably because the schema public was dropped: %s. Create them again: kubectl exec --namespace'
          ' nx-persistent service/nx-postgresql-primary -- psql --username=postgres --dbname=%s --command ''%s%s''',
          string_agg(name, ', '), current_database(),
          (select format('create schema public authorization %s; grant usage on schema public to public; ', datdba::regrole)
@@ -33,7 +33,7 @@ select format('extensions are missing, probably because the schema public was dr
  where not exists (select from pg_extension where extname = name) having count(*) > 0;
 
 -- An image with another C library or ICU sorts text differently than the indexes were built.
-select format('the sort order of %s may have changed with the image: indexes on text can miss rows.'
+select format('failure: [sort-order-changed] the sort order of %s may have changed with the image: indexes on text can miss rows.'
          ' See docs/operations.md, "When the sort order has changed"', string_agg(name, ', '))
   from (
     select 'collation ' || oid::regcollation as name from pg_collation
@@ -45,7 +45,7 @@ select format('the sort order of %s may have changed with the image: indexes on 
 
 -- A slot's limit protects the server only if that much WAL fits beside the rest. Some volumes are folders of a larger disk.
 \set kibibytes `df -Pk "$PGDATA" | awk 'NR == 2 { print $2 }'`
-select format('the volume (%s) can fill before a slot reaches its limit: databases take %s, transactions being decoded %s, and WAL'
+select format('warning: [volume-can-fill] the volume (%s) can fill before a slot reaches its limit: databases take %s, transactions being decoded %s, and WAL'
          ' may take %s. Raise postgresql.storage, or lower postgresql.maxSlotWalKeepSize',
          pg_size_pretty(volume), pg_size_pretty(databases), pg_size_pretty(spilled), pg_size_pretty(wal))
   from least(nullif(:'declared', '')::numeric, :kibibytes::numeric * 1024) as volume,
@@ -55,5 +55,5 @@ select format('the volume (%s) can fill before a slot reaches its limit: databas
        (select greatest(sum(size), pg_size_bytes(current_setting('max_slot_wal_keep_size'))) as wal from pg_ls_waldir())
  where databases + spilled + wal > volume;
 
-select 'select data_layer.client_problems()' where to_regproc('data_layer.applied_clients') is not null
+select $$select 'failure: [rights-differ] ' || data_layer.client_problems()$$ where to_regproc('data_layer.applied_clients') is not null
 \gexec

@@ -1,0 +1,19 @@
+import { readFiles, type Files } from "../../../kubernetes/objects/config-files.ts";
+
+/** What the checks of both implementations run. A server's pod has these files beside its check.sh. */
+export const problemFiles = (): Files =>
+  readFiles(import.meta.dirname, [
+    "problems.sh",
+    "session.sql",
+    "primary-problems.sql",
+    "lock-queues.sql",
+    "damaged-pages.sql",
+    "old-transactions.sql",
+    "late-replicas.sql",
+    "transaction-ids.sql",
+    "sequences.sql",
+    "read-sequences.sql",
+  ]);
+
+/** The part of the check that the exporters need as a function. */
+export const sequenceReader = (): Files => readFiles(import.meta.dirname, ["read-sequences.sql"]);

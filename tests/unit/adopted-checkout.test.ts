@@ -6,7 +6,6 @@ import { spawnSync } from "node:child_process";
 import { appendFileSync, globSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { checkout } from "../../tools/launcher/versions.ts";
 import { unitRuns } from "../runner/unit.ts";
 import { copyCheckout } from "../support/project-copy.ts";
 
@@ -20,7 +19,7 @@ function node(...args: readonly string[]) {
 }
 
 const runJest = (config: string, ...args: readonly string[]) =>
-  node("node_modules/jest/bin/jest.js", "--config", config, "--runInBand", ...args);
+  node("node_modules/jest/bin/jest.js", "--config", config, "--runInBand", "--silent", ...args);
 
 beforeAll(() => {
   copyCheckout(copy);
@@ -61,7 +60,7 @@ const startsPack = "policies/tests/engine.ts";
 test.each(unitRuns("quick"))(
   "the $name pass with a team's edits",
   ({ config, files }) => {
-    const starters = globSync("{tests,policies/tests}/**/*.ts", { cwd: checkout }).filter(
+    const starters = globSync("{tests,policies/tests}/**/*.ts", { cwd: copy }).filter(
       (file) => file !== startsPack && readFileSync(inCopy(file), "utf8").includes('"node:child_process"'),
     );
     const related = JSON.parse(

@@ -41,7 +41,9 @@ test.each([
   { tls: '{"mode": "offered"}' },
 ])("the program and the schema both accept %j", (sections) => {
   const given = { cluster: { context: "any" }, ...sections };
-  const { chosenImages: _, ...withDefaults } = readSettings("bana-data-layer", asConfiguration(given));
+  const withDefaults = { ...readSettings("bana-data-layer", asConfiguration(given)) };
+  // The program derives this list, which is no setting.
+  delete withDefaults.chosenImages;
   for (const each of [given, withDefaults]) {
     const config = Object.fromEntries(Object.entries(each).map(([name, value]) => [`bana-data-layer:${name}`, value]));
     expect(problemsOf({ config })).toEqual([]);

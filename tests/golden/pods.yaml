@@ -124,7 +124,21 @@ Job nx-postgresql-store-check:
     - name: registry-login
   spec.template.spec.priorityClassName: data-stores
   spec.template.spec.serviceAccountName: nx-data-layer
+Job nx-postgresql-trial:
+  spec.template.metadata.annotations.example.com/mesh: off
+  spec.template.metadata.labels.example.com/team: data
+  spec.template.spec.imagePullSecrets:
+    - name: registry-login
+  spec.template.spec.priorityClassName: data-stores
+  spec.template.spec.serviceAccountName: nx-data-layer
 Job nx-redis-cluster-init:
+  spec.template.metadata.annotations.example.com/mesh: off
+  spec.template.metadata.labels.example.com/team: data
+  spec.template.spec.imagePullSecrets:
+    - name: registry-login
+  spec.template.spec.priorityClassName: data-stores
+  spec.template.spec.serviceAccountName: nx-data-layer
+Job nx-redis-trial:
   spec.template.metadata.annotations.example.com/mesh: off
   spec.template.metadata.labels.example.com/team: data
   spec.template.spec.imagePullSecrets:

@@ -271,8 +271,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: 2799d89a1b4a4397fd92e9492339b3bd5ff03944173bf81a06855ed695da94da
-    other: 03e784de0a57203127df8d319b7d3239321f19cdc388981df5d9d5dd1c5a2742
+    production: 3b418fa577943cb799c55277ee7043f273f1591645b1f9817e2a00b52586580a
+    other: 3d10e7ac2e318e65b1ca972d27b54c0a1e73ab41426ee68896b50e6470804c17
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m

@@ -8,6 +8,9 @@ Cluster nx-persistent/nx-postgresql:
   spec.affinity.podAntiAffinityType:
     production: required
     other: preferred
+  spec.ephemeralVolumesSizeLimit.shm:
+    production: 4Gi
+    other: 1Gi
   spec.imageName:
     production: ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie
     other: local.bana/debian-cnpg-postgresql:17
@@ -23,6 +26,9 @@ Cluster nx-persistent/nx-postgresql:
   spec.postgresql.parameters.shared_buffers:
     production: 512MB
     other: 128MB
+  spec.postgresql.parameters.temp_file_limit:
+    production: 4GB
+    other: 400MB
   spec.postgresql.parameters.wal_keep_size:
     production: 512MB
     other: 128MB

@@ -56,6 +56,9 @@ StatefulSet nx-persistent/nx-postgresql-primary:
   spec.template.spec.containers[postgresql].args[39]:
     staging: wal_keep_size=512MB
     other: wal_keep_size=128MB
+  spec.template.spec.containers[postgresql].args[53]:
+    staging: temp_file_limit=4GB
+    other: temp_file_limit=400MB
   spec.template.spec.containers[postgresql].image:
     staging: postgres:17-alpine
     other: local.bana/debian-postgresql:17
@@ -83,6 +86,9 @@ StatefulSet nx-persistent/nx-postgresql-primary:
   spec.template.spec.initContainers[init-primary].args[39]:
     staging: wal_keep_size=512MB
     other: wal_keep_size=128MB
+  spec.template.spec.initContainers[init-primary].args[53]:
+    staging: temp_file_limit=4GB
+    other: temp_file_limit=400MB
   spec.template.spec.initContainers[init-primary].image:
     staging: postgres:17-alpine
     other: local.bana/debian-postgresql:17
@@ -98,6 +104,9 @@ StatefulSet nx-persistent/nx-postgresql-primary:
   spec.template.spec.nodeSelector:
     staging:
       node.kubernetes.io/pool: stateful
+  spec.template.spec.volumes[shm].emptyDir.sizeLimit:
+    staging: 4Gi
+    other: 1Gi
   spec.volumeClaimTemplates[0].spec.resources.requests.storage:
     staging: 20Gi
     other: 2Gi
@@ -117,6 +126,9 @@ StatefulSet nx-persistent/nx-postgresql-replica:
   spec.template.spec.containers[postgresql].args[41]:
     staging: wal_keep_size=512MB
     other: wal_keep_size=128MB
+  spec.template.spec.containers[postgresql].args[55]:
+    staging: temp_file_limit=4GB
+    other: temp_file_limit=400MB
   spec.template.spec.containers[postgresql].image:
     staging: postgres:17-alpine
     other: local.bana/debian-postgresql:17
@@ -144,6 +156,9 @@ StatefulSet nx-persistent/nx-postgresql-replica:
   spec.template.spec.initContainers[init-replica].args[41]:
     staging: wal_keep_size=512MB
     other: wal_keep_size=128MB
+  spec.template.spec.initContainers[init-replica].args[55]:
+    staging: temp_file_limit=4GB
+    other: temp_file_limit=400MB
   spec.template.spec.initContainers[init-replica].image:
     staging: postgres:17-alpine
     other: local.bana/debian-postgresql:17
@@ -159,6 +174,9 @@ StatefulSet nx-persistent/nx-postgresql-replica:
   spec.template.spec.nodeSelector:
     staging:
       node.kubernetes.io/pool: stateful
+  spec.template.spec.volumes[shm].emptyDir.sizeLimit:
+    staging: 2Gi
+    other: 1Gi
   spec.volumeClaimTemplates[0].spec.resources.requests.storage:
     staging: 20Gi
     other: 2Gi

@@ -124,6 +124,8 @@ Secret nx-broker/nx-redis-secret:
       reports reset on #419b9e72c659ab20a00e95e86e74c2d1db00223dcfc79a307af3bd1424aaadc8 ~reports:* &reports:* &reports:#/#* +@all -@dangerous +info +client|list -scan -randomkey -cluster|getkeysinslot -client|tracking -pubsub|channels -pubsub|shardchannels -script|flush -script|kill -script|debug -function
 StatefulSet nx-broker/nx-redis:
   spec.template.spec.containers[redis].args[32]:
+    production: --maxmemory-clients
     other: --notify-keyspace-events
   spec.template.spec.containers[redis].args[33]:
+    production: 25%
     other: Ex

@@ -282,8 +282,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production-clients: 2799d89a1b4a4397fd92e9492339b3bd5ff03944173bf81a06855ed695da94da
-    other: 8bead2f1037be0098c19dc931750f180d4946361cda5980c00cb03dc50c53dcb
+    production-clients: 3b418fa577943cb799c55277ee7043f273f1591645b1f9817e2a00b52586580a
+    other: 16e4a00414ab10502f9fb163962df60d93b153fce2ea55a8050010304a5919c3
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

@@ -26,6 +26,8 @@ Cluster nx-persistent/nx-postgresql:
     other: "160"
   spec.postgresql.parameters.max_wal_size:
     production-clients: 4GB
+  spec.postgresql.parameters.temp_file_limit:
+    other: 4GB
 Deployment nx-persistent/nx-postgresql-watchdog:
   spec.template.spec.volumes[authority].secret:
     production-clients:

@@ -90,6 +90,10 @@ StatefulSet nx-broker/nx-redis:
     other: --syslog-ident
   spec.template.spec.containers[redis].args[43]:
     other: $(ZONE)/$(NODE_NAME)
+  spec.template.spec.containers[redis].args[44]:
+    other: --maxmemory-clients
+  spec.template.spec.containers[redis].args[45]:
+    other: 25%
   spec.template.spec.containers[redis].ports[redis-tls]:
     other:
       containerPort: 6380

@@ -233,8 +233,14 @@ StatefulSet nx-broker/nx-redis:
     other: $(ZONE)/$(NODE_NAME)
   spec.template.spec.containers[redis].args[42]:
     production-offered: --syslog-ident
+    other: --maxmemory-clients
   spec.template.spec.containers[redis].args[43]:
     production-offered: $(ZONE)/$(NODE_NAME)
+    other: 25%
+  spec.template.spec.containers[redis].args[44]:
+    production-offered: --maxmemory-clients
+  spec.template.spec.containers[redis].args[45]:
+    production-offered: 25%
   spec.template.spec.containers[redis].env[PORT].value:
     production-offered: "6379"
     other: "6380"

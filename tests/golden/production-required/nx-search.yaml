@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    production-offered: b06ca731f57afe902ed60168b4ac6e146f4910f39b2502788f4ffc4f3bc79cd8
-    other: 439a8f12ee7f5ea31bc97c57b43faa4e49d5c3273a76d56b9f2b001d6ba7595c
+    production-offered: 1a0f39ed321375b2ea3c8259880fd26a8f2a8519683beeca1e1e648b1cc03929
+    other: c7bf7ea15344bef82134cb9f233d58a6f95fb63d06b6e01a3eaca10fb3941a1c
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

@@ -303,10 +303,10 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
               severity: critical
           - alert: BanaRedisMemoryUsed
             annotations:
-              description: "First: kubectl --namespace nx-broker exec service/nx-redis -- sh -c 'REDISCLI_AUTH=$(cat /credentials/REDIS_PASSWORD) redis-cli -p $PORT ${TLS_CA:+--tls --cacert $TLS_CA} info memory'"
+              description: "First: kubectl --namespace nx-broker exec service/nx-redis -- sh /scripts/check.sh"
               runbook_url: docs/on-call.md#redis-refuses-writes
               summary: "A Redis node uses {{ $value | humanizePercentage }} of its memory: when it is full, it refuses writes"
-            expr: redis_memory_used_bytes{namespace="nx-broker"} / redis_memory_max_bytes{namespace="nx-broker"} > 0.85
+            expr: redis_memory_used_bytes{namespace="nx-broker"} / redis_memory_max_bytes{namespace="nx-broker"} > 0.85 unless on (cluster, prometheus, instance) (sum by (cluster, prometheus, instance) (redis_db_keys_expiring{namespace="nx-broker"}) / sum by (cluster, prometheus, instance) (redis_db_keys{namespace="nx-broker"}) and on (cluster, prometheus, instance) redis_instance_info{namespace="nx-broker", maxmemory_policy=~"volatile-.+"}) > 0.15
             for: 10m
             labels:
               severity: warning
@@ -355,6 +355,33 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             for: 15m
             labels:
               severity: warning
+          - alert: BanaKafkaMessagesUnread
+            annotations:
+              description: "First: kubectl --namespace nx-backend get pods"
+              runbook_url: docs/on-call.md#a-consumer-group-has-no-members
+              summary: Consumer group {{ $labels.consumergroup }} has no members, and its {{ $value }} unread messages in topic {{ $labels.topic }} can expire
+            expr: sum by (cluster, prometheus, consumergroup, topic) (kafka_consumergroup_lag{namespace="nx-broker"} >= 0) > 0 and on (cluster, prometheus, consumergroup) max by (cluster, prometheus, consumergroup) (kafka_consumergroup_members{namespace="nx-broker"}) == 0 and on (cluster, prometheus, consumergroup, topic) ((max by (cluster, prometheus, consumergroup, topic, partition) (kafka_consumergroup_current_offset{namespace="nx-broker"} >= 0) < on (cluster, prometheus, topic, partition) group_left () max by (cluster, prometheus, topic, partition) (last_over_time(kafka_topic_partition_current_offset{namespace="nx-broker"}[1h] offset 86400s))) or (max by (cluster, prometheus, consumergroup, topic, partition) (kafka_consumergroup_current_offset{namespace="nx-broker"} >= 0) < on (cluster, prometheus, topic, partition) group_left () max by (cluster, prometheus, topic, partition) (kafka_topic_partition_oldest_offset{namespace="nx-broker"})))
+            for: 10m
+            labels:
+              severity: warning
+          - alert: BanaTypesenseDown
+            annotations:
+              description: "First: kubectl --namespace nx-search get pods --output wide"
+              runbook_url: docs/on-call.md#typesense-without-a-leader
+              summary: "Typesense is not healthy: searches fail"
+            expr: min by (cluster, prometheus) (probe_success{namespace="nx-search"}) == 0
+            for: 2m
+            labels:
+              severity: critical
+          - alert: BanaTypesenseMemoryUsed
+            annotations:
+              description: "First: kubectl --namespace nx-search exec {{ $labels.pod }} --container typesense -- grep VmRSS /proc/1/status"
+              runbook_url: docs/on-call.md#typesense-runs-out-of-memory
+              summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory limit, at which the kernel kills it"
+            expr: max by (cluster, prometheus, pod) (container_memory_rss{namespace="nx-search", pod=~"nx-typesense-[0-9]+", container="typesense"}) / 2147483648 > 0.8
+            for: 10m
+            labels:
+              severity: warning
           - alert: BanaSinglePointOfFailure
             annotations:
               description: "First: kubectl get pods --all-namespaces --output wide"
@@ -373,15 +400,6 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             for: 5m
             labels:
               severity: warning
-          - alert: BanaTypesenseDown
-            annotations:
-              description: "First: kubectl --namespace nx-search get pods --output wide"
-              runbook_url: docs/on-call.md#typesense-without-a-leader
-              summary: "Typesense is not healthy: searches fail"
-            expr: min by (cluster, prometheus) (probe_success{namespace="nx-search"}) == 0
-            for: 2m
-            labels:
-              severity: critical
           - alert: BanaBackupTooOld
             annotations:
               description: "First: kubectl get backups,jobs --all-namespaces"

@@ -165,8 +165,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: 03e784de0a57203127df8d319b7d3239321f19cdc388981df5d9d5dd1c5a2742
-    other: 2799d89a1b4a4397fd92e9492339b3bd5ff03944173bf81a06855ed695da94da
+    staging: 3d10e7ac2e318e65b1ca972d27b54c0a1e73ab41426ee68896b50e6470804c17
+    other: 3b418fa577943cb799c55277ee7043f273f1591645b1f9817e2a00b52586580a
   spec.template.spec.containers[debezium].image:
     staging: debezium/connect:3.0.0.Final
     other: quay.io/debezium/connect:3.7.1.Final

@@ -51,7 +51,7 @@ Cluster nx-persistent/nx-postgresql (not in staging):
     enablePDB: true
     enableSuperuserAccess: true
     ephemeralVolumesSizeLimit:
-      shm: 256Mi
+      shm: 4Gi
       temporaryData: 1Gi
     imageName: ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie
     inheritedMetadata:
@@ -81,6 +81,7 @@ Cluster nx-persistent/nx-postgresql (not in staging):
         effective_cache_size: 1536MB
         effective_io_concurrency: "200"
         hot_standby_feedback: on
+        log_lock_waits: on
         log_min_duration_statement: "1000"
         log_statement: ddl
         maintenance_work_mem: 128MB
@@ -97,6 +98,7 @@ Cluster nx-persistent/nx-postgresql (not in staging):
         tcp_keepalives_idle: "60"
         tcp_keepalives_interval: "30"
         tcp_user_timeout: 5min
+        temp_file_limit: 4GB
         timezone: Asia/Ho_Chi_Minh
         wal_compression: lz4
         wal_keep_size: 512MB
@@ -193,23 +195,25 @@ ConfigMap nx-persistent/nx-postgresql-init (not in staging):
     namespace: nx-persistent
 ConfigMap nx-persistent/nx-postgresql-scripts:
   data.adopt-passwords.sh:
-    staging: components/stores/postgresql/statefulset/adopt-passwords.sh 5b2420bfd711
+    staging: components/stores/postgresql/statefulset/adopt-passwords.sh 7f34ef4553f3
   data.alive-replica.sh:
     staging: components/stores/postgresql/statefulset/alive-replica.sh 1529f9181d92
   data.alive.sh:
     staging: components/stores/postgresql/statefulset/alive.sh 8877485370d8
   data.bootstrap.sql:
-    staging: components/stores/postgresql/statefulset/bootstrap.sql c698566b6808
+    staging: components/stores/postgresql/statefulset/bootstrap.sql ccb5eb347f5b
   data.check.sh:
     staging: components/stores/postgresql/statefulset/check.sh 509677d0c31b
     other: components/stores/postgresql/cloudnative-pg/check.sh 94e329a7e59c
   data.common.sh:
-    staging: components/stores/postgresql/statefulset/common.sh c715b7c83537
+    staging: components/stores/postgresql/statefulset/common.sh 7b59bff3a7e4
     other: components/stores/postgresql/cloudnative-pg/common.sh faf72a43b6e4
   data.init-primary.sh:
-    staging: components/stores/postgresql/statefulset/init-primary.sh 3b87a5aaeeb4
+    staging: components/stores/postgresql/statefulset/init-primary.sh 8eb4d5c659e4
   data.init-replica.sh:
     staging: components/stores/postgresql/statefulset/init-replica.sh fbf8f7026ba2
+  data.lost-commits.sql:
+    staging: components/stores/postgresql/statefulset/lost-commits.sql 47b1793cadfb
   data.ownership.sql:
     staging: components/stores/postgresql/ownership.sql abbcda0ba00d
   data.pg_hba.conf:
@@ -217,7 +221,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.prepare-replica.sh:
     staging: components/stores/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
   data.promote.sh:
-    staging: components/stores/postgresql/statefulset/promote.sh 59994a722d5a
+    staging: components/stores/postgresql/statefulset/promote.sh 7940a5844509
   data.standby.sh:
     staging: components/stores/postgresql/statefulset/standby.sh 2ccf6aa2d67b
   data.start-primary.sh:

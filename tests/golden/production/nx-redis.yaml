@@ -25,7 +25,7 @@ ConfigMap nx-broker/nx-redis-backup (not in staging):
     list.sh: components/stores/common/object-store/list.sh 420ccd413642
     measure.lua: components/stores/redis/backup/restore/measure.lua 9cd07603d678
     pieces.lua: components/stores/redis/backup/restore/pieces.lua 9df2f7635ed0
-    restore.sh: components/stores/redis/backup/restore/restore.sh 298646f61d65
+    restore.sh: components/stores/redis/backup/restore/restore.sh 471bda66dd78
     room.awk: components/stores/redis/backup/restore/room.awk 22e748942b03
     upload.sh: components/stores/common/object-store/upload.sh 474fcd648b24
     write.lua: components/stores/redis/backup/restore/write.lua 889af9ed0e63
@@ -381,8 +381,8 @@ CronJob nx-broker/nx-redis-restore (not in staging):
     timeZone: Etc/UTC
 Job nx-broker/nx-redis-cluster-init:
   spec.template.metadata.annotations.checksum/files:
-    staging: f2e7e2c76583e0c7cf639a2d5c1d756283f60a3c677139fbc31d5f051b1cbaaf
-    other: fbc16675329ebd0144eb4443a60020a46cd0003821d0f27c4596e6683f4a9f1d
+    staging: bb17f5f6374652b1c17947b3f9ffb2784f493b797c44a90a6f4b9286e533919b
+    other: 6e730fa85775c98d07d43e80b5299a2b1d65a2a3ac978c7dd9f593ae608a315d
 PersistentVolumeClaim nx-broker/data-nx-redis-3 (not in staging):
   apiVersion: v1
   kind: PersistentVolumeClaim

@@ -2,7 +2,7 @@ ConfigMap nx-search/nx-typesense (not in staging):
   apiVersion: v1
   data:
     alive.sh: components/stores/typesense/alive.sh e2f1314b81c3
-    check.sh: components/stores/typesense/check.sh 4397cc8d8fe7
+    check.sh: components/stores/typesense/check.sh 0cba19468482
     elect.sh: components/stores/typesense/elect.sh ec4fcefb0b53
     http.sh: components/stores/typesense/http.sh 022715c2240a
     names: |

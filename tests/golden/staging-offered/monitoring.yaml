@@ -87,13 +87,13 @@ ConfigMap nx-internal/nx-alerts (not in staging):
                 description: "First: kubectl --namespace nx-broker exec service/nx-redis -- sh /scripts/check.sh"
                 runbook_url: docs/on-call.md#redis-refuses-writes
             - alert: BanaRedisMemoryUsed
-              expr: redis_memory_used_bytes{namespace="nx-broker"} / redis_memory_max_bytes{namespace="nx-broker"} > 0.85
+              expr: redis_memory_used_bytes{namespace="nx-broker"} / redis_memory_max_bytes{namespace="nx-broker"} > 0.85 unless on (cluster, prometheus, instance) (sum by (cluster, prometheus, instance) (redis_db_keys_expiring{namespace="nx-broker"}) / sum by (cluster, prometheus, instance) (redis_db_keys{namespace="nx-broker"}) and on (cluster, prometheus, instance) redis_instance_info{namespace="nx-broker", maxmemory_policy=~"volatile-.+"}) > 0.15
               for: 10m
               labels:
                 severity: warning
               annotations:
                 summary: "A Redis node uses {{ $value | humanizePercentage }} of its memory: when it is full, it refuses writes"
-                description: "First: kubectl --namespace nx-broker exec service/nx-redis -- sh -c 'REDISCLI_AUTH=$(cat /credentials/REDIS_PASSWORD) redis-cli -p $PORT ${TLS_CA:+--tls --cacert $TLS_CA} info memory'"
+                description: "First: kubectl --namespace nx-broker exec service/nx-redis -- sh /scripts/check.sh"
                 runbook_url: docs/on-call.md#redis-refuses-writes
             - alert: BanaKafkaPartitionsOffline
               expr: sum by (cluster, prometheus) (kafka_topic_partitions{namespace="nx-broker"}) - (count by (cluster, prometheus) (kafka_topic_partition_leader{namespace="nx-broker"}) or 0 * sum by (cluster, prometheus) (kafka_topic_partitions{namespace="nx-broker"})) > 0 or sum by (cluster, prometheus) (kube_pod_status_ready{namespace="nx-broker", pod=~"nx-kafka-[0-9]+", condition="true"}) == 0
@@ -131,6 +131,33 @@ ConfigMap nx-internal/nx-alerts (not in staging):
                 summary: Consumer group {{ $labels.consumergroup }} is {{ $value }} messages behind in topic {{ $labels.topic }}
                 description: "First: kubectl --namespace nx-backend get pods"
                 runbook_url: docs/on-call.md#consumer-lag
+            - alert: BanaKafkaMessagesUnread
+              expr: sum by (cluster, prometheus, consumergroup, topic) (kafka_consumergroup_lag{namespace="nx-broker"} >= 0) > 0 and on (cluster, prometheus, consumergroup) max by (cluster, prometheus, consumergroup) (kafka_consumergroup_members{namespace="nx-broker"}) == 0 and on (cluster, prometheus, consumergroup, topic) ((max by (cluster, prometheus, consumergroup, topic, partition) (kafka_consumergroup_current_offset{namespace="nx-broker"} >= 0) < on (cluster, prometheus, topic, partition) group_left () max by (cluster, prometheus, topic, partition) (last_over_time(kafka_topic_partition_current_offset{namespace="nx-broker"}[1h] offset 86400s))) or (max by (cluster, prometheus, consumergroup, topic, partition) (kafka_consumergroup_current_offset{namespace="nx-broker"} >= 0) < on (cluster, prometheus, topic, partition) group_left () max by (cluster, prometheus, topic, partition) (kafka_topic_partition_oldest_offset{namespace="nx-broker"})))
+              for: 10m
+              labels:
+                severity: warning
+              annotations:
+                summary: Consumer group {{ $labels.consumergroup }} has no members, and its {{ $value }} unread messages in topic {{ $labels.topic }} can expire
+                description: "First: kubectl --namespace nx-backend get pods"
+                runbook_url: docs/on-call.md#a-consumer-group-has-no-members
+            - alert: BanaTypesenseDown
+              expr: min by (cluster, prometheus) (probe_success{namespace="nx-search"}) == 0
+              for: 2m
+              labels:
+                severity: critical
+              annotations:
+                summary: "Typesense is not healthy: searches fail"
+                description: "First: kubectl --namespace nx-search get pods --output wide"
+                runbook_url: docs/on-call.md#typesense-without-a-leader
+            - alert: BanaTypesenseMemoryUsed
+              expr: max by (cluster, prometheus, pod) (container_memory_rss{namespace="nx-search", pod=~"nx-typesense-[0-9]+", container="typesense"}) / 2147483648 > 0.8
+              for: 10m
+              labels:
+                severity: warning
+              annotations:
+                summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory limit, at which the kernel kills it"
+                description: "First: kubectl --namespace nx-search exec {{ $labels.pod }} --container typesense -- grep VmRSS /proc/1/status"
+                runbook_url: docs/on-call.md#typesense-runs-out-of-memory
             - alert: BanaSearchBehind
               expr: (min by (cluster, prometheus, collection) (bana_search_heartbeat_age_seconds{namespace="nx-search"}) or time() - max by (cluster, prometheus, collection) (max_over_time((time() - bana_search_heartbeat_age_seconds{namespace="nx-search", collection=~"brands"})[1h:30s]))) > 60
               for: 3m
@@ -149,15 +176,6 @@ ConfigMap nx-internal/nx-alerts (not in staging):
                 summary: The collection {{ $labels.collection }} cannot be built, misses changes, or lacks rows that are refused
                 description: "First: kubectl --namespace nx-search exec deployment/nx-search-worker --container worker -- node /program/start.mjs status"
                 runbook_url: docs/on-call.md#search-is-behind
-            - alert: BanaTypesenseDown
-              expr: min by (cluster, prometheus) (probe_success{namespace="nx-search"}) == 0
-              for: 2m
-              labels:
-                severity: critical
-              annotations:
-                summary: "Typesense is not healthy: searches fail"
-                description: "First: kubectl --namespace nx-search get pods --output wide"
-                runbook_url: docs/on-call.md#typesense-without-a-leader
             - alert: BanaVolumeFull
               expr: kubelet_volume_stats_available_bytes{namespace=~"nx-(persistent|broker|search)"} / kubelet_volume_stats_capacity_bytes{namespace=~"nx-(persistent|broker|search)"} < 0.1 or (kubelet_volume_stats_available_bytes{namespace=~"nx-(persistent|broker|search)"} / kubelet_volume_stats_capacity_bytes{namespace=~"nx-(persistent|broker|search)"} < 0.4 and predict_linear(kubelet_volume_stats_available_bytes{namespace=~"nx-(persistent|broker|search)"}[6h], 345600) < 0 and predict_linear(kubelet_volume_stats_available_bytes{namespace=~"nx-(persistent|broker|search)"}[1h], 345600) < 0 and last_over_time(kubelet_volume_stats_available_bytes{namespace=~"nx-(persistent|broker|search)"}[1h] offset 6h))
               for: 15m

@@ -282,8 +282,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    staging: 03e784de0a57203127df8d319b7d3239321f19cdc388981df5d9d5dd1c5a2742
-    other: f74112083c5a7cc6f61f5a0ce562e501e3ac537ea49d1e2324b79f7c3e85a1f0
+    staging: 3d10e7ac2e318e65b1ca972d27b54c0a1e73ab41426ee68896b50e6470804c17
+    other: 966354d3c482eed2515ba4e2efc272ae36f5b7d8e2d14525c1a8c9cf81b9fd1a
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

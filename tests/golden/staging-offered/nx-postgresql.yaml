@@ -547,8 +547,8 @@ Secret nx-persistent/nx-postgresql-metrics-secret (not in staging):
   type: Opaque
 StatefulSet nx-persistent/nx-postgresql-primary:
   spec.template.metadata.annotations.checksum/files:
-    staging: b18d0584fa61d50469f2a9cfe683f86454a34e7ad26f87c26ac8c0865bbe75ea
-    other: b2fc828ef1593bc69b8d654200fb81782aa5a326ed964ae8257b1dd7ed636cc3
+    staging: 9eb3bf001fc727075926a36c7121f287c46028cc2972eb8e80743e213a0ede14
+    other: ef39f27ce764f7e6215dbbabdd1e12c68943fa74713b440b46518dc832292fa3
   spec.template.metadata.annotations.bana.data/tls-mode:
     other: offered
   spec.template.metadata.annotations.checksum/tls:
@@ -580,18 +580,24 @@ StatefulSet nx-persistent/nx-postgresql-primary:
   spec.template.spec.containers[postgresql].args[49]:
     staging: tcp_user_timeout=5min
     other: tcp_keepalives_idle=60
-  spec.template.spec.containers[postgresql].args[50]:
-    other: -c
   spec.template.spec.containers[postgresql].args[51]:
+    staging: log_lock_waits=on
     other: tcp_keepalives_interval=30
-  spec.template.spec.containers[postgresql].args[52]:
-    other: -c
   spec.template.spec.containers[postgresql].args[53]:
+    staging: temp_file_limit=4GB
     other: tcp_keepalives_count=8
   spec.template.spec.containers[postgresql].args[54]:
     other: -c
   spec.template.spec.containers[postgresql].args[55]:
     other: tcp_user_timeout=5min
+  spec.template.spec.containers[postgresql].args[56]:
+    other: -c
+  spec.template.spec.containers[postgresql].args[57]:
+    other: log_lock_waits=on
+  spec.template.spec.containers[postgresql].args[58]:
+    other: -c
+  spec.template.spec.containers[postgresql].args[59]:
+    other: temp_file_limit=4GB
   spec.template.spec.containers[postgresql].volumeMounts[tls]:
     other:
       mountPath: /tls
@@ -624,18 +630,24 @@ StatefulSet nx-persistent/nx-postgresql-primary:
   spec.template.spec.initContainers[init-primary].args[49]:
     staging: tcp_user_timeout=5min
     other: tcp_keepalives_idle=60
-  spec.template.spec.initContainers[init-primary].args[50]:
-    other: -c
   spec.template.spec.initContainers[init-primary].args[51]:
+    staging: log_lock_waits=on
     other: tcp_keepalives_interval=30
-  spec.template.spec.initContainers[init-primary].args[52]:
-    other: -c
   spec.template.spec.initContainers[init-primary].args[53]:
+    staging: temp_file_limit=4GB
     other: tcp_keepalives_count=8
   spec.template.spec.initContainers[init-primary].args[54]:
     other: -c
   spec.template.spec.initContainers[init-primary].args[55]:
     other: tcp_user_timeout=5min
+  spec.template.spec.initContainers[init-primary].args[56]:
+    other: -c
+  spec.template.spec.initContainers[init-primary].args[57]:
+    other: log_lock_waits=on
+  spec.template.spec.initContainers[init-primary].args[58]:
+    other: -c
+  spec.template.spec.initContainers[init-primary].args[59]:
+    other: temp_file_limit=4GB
   spec.template.spec.initContainers[init-primary].volumeMounts[tls]:
     other:
       mountPath: /tls
@@ -649,8 +661,8 @@ StatefulSet nx-persistent/nx-postgresql-primary:
         secretName: nx-postgresql-tls
 StatefulSet nx-persistent/nx-postgresql-replica:
   spec.template.metadata.annotations.checksum/files:
-    staging: ea95e0cfbcd2bb5c2c9dd196d7a43e3a6aed8ba308f4e6f7425b56795c9d7205
-    other: 5f9b5b2c2cf8cfc05c4bb29375e951b380a256d4bde53d0f9f75bd625678210e
+    staging: 75ad49995892f55ef354b2cd2d5ee5a4359d9c574308c0ba53cb7a3b0eb6aa16
+    other: 4389c776a91e79b782cf62c957f7ab29a9bb0360f3074cb4abcb857df038c7a4
   spec.template.metadata.annotations.bana.data/tls-mode:
     other: offered
   spec.template.metadata.annotations.checksum/tls:
@@ -683,25 +695,31 @@ StatefulSet nx-persistent/nx-postgresql-replica:
     staging: tcp_user_timeout=5min
     other: tcp_keepalives_idle=60
   spec.template.spec.containers[postgresql].args[53]:
-    staging: primary_slot_name=nx_replica
+    staging: log_lock_waits=on
     other: tcp_keepalives_interval=30
   spec.template.spec.containers[postgresql].args[55]:
-    staging: sync_replication_slots=on
+    staging: temp_file_limit=4GB
     other: tcp_keepalives_count=8
   spec.template.spec.containers[postgresql].args[57]:
-    staging: primary_conninfo=host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 user=repl_user dbname=postgres application_name=nx-postgresql-replica-0 passfile=/var/run/postgresql/pgpass sslmode=prefer connect_timeout=5
+    staging: primary_slot_name=nx_replica
     other: tcp_user_timeout=5min
-  spec.template.spec.containers[postgresql].args[58]:
-    other: -c
   spec.template.spec.containers[postgresql].args[59]:
-    other: primary_slot_name=nx_replica
-  spec.template.spec.containers[postgresql].args[60]:
-    other: -c
+    staging: sync_replication_slots=on
+    other: log_lock_waits=on
   spec.template.spec.containers[postgresql].args[61]:
-    other: sync_replication_slots=on
+    staging: primary_conninfo=host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 user=repl_user dbname=postgres application_name=nx-postgresql-replica-0 passfile=/var/run/postgresql/pgpass sslmode=prefer connect_timeout=5
+    other: temp_file_limit=4GB
   spec.template.spec.containers[postgresql].args[62]:
     other: -c
   spec.template.spec.containers[postgresql].args[63]:
+    other: primary_slot_name=nx_replica
+  spec.template.spec.containers[postgresql].args[64]:
+    other: -c
+  spec.template.spec.containers[postgresql].args[65]:
+    other: sync_replication_slots=on
+  spec.template.spec.containers[postgresql].args[66]:
+    other: -c
+  spec.template.spec.containers[postgresql].args[67]:
     other: primary_conninfo=host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 user=repl_user dbname=postgres application_name=nx-postgresql-replica-0 passfile=/var/run/postgresql/pgpass sslmode=prefer connect_timeout=5
   spec.template.spec.containers[postgresql].volumeMounts[tls]:
     other:
@@ -736,25 +754,31 @@ StatefulSet nx-persistent/nx-postgresql-replica:
     staging: tcp_user_timeout=5min
     other: tcp_keepalives_idle=60
   spec.template.spec.initContainers[init-replica].args[53]:
-    staging: primary_slot_name=nx_replica
+    staging: log_lock_waits=on
     other: tcp_keepalives_interval=30
   spec.template.spec.initContainers[init-replica].args[55]:
-    staging: sync_replication_slots=on
+    staging: temp_file_limit=4GB
     other: tcp_keepalives_count=8
   spec.template.spec.initContainers[init-replica].args[57]:
-    staging: primary_conninfo=host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 user=repl_user dbname=postgres application_name=nx-postgresql-replica-0 passfile=/var/run/postgresql/pgpass sslmode=prefer connect_timeout=5
+    staging: primary_slot_name=nx_replica
     other: tcp_user_timeout=5min
-  spec.template.spec.initContainers[init-replica].args[58]:
-    other: -c
   spec.template.spec.initContainers[init-replica].args[59]:
-    other: primary_slot_name=nx_replica
-  spec.template.spec.initContainers[init-replica].args[60]:
-    other: -c
+    staging: sync_replication_slots=on
+    other: log_lock_waits=on
   spec.template.spec.initContainers[init-replica].args[61]:
-    other: sync_replication_slots=on
+    staging: primary_conninfo=host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 user=repl_user dbname=postgres application_name=nx-postgresql-replica-0 passfile=/var/run/postgresql/pgpass sslmode=prefer connect_timeout=5
+    other: temp_file_limit=4GB
   spec.template.spec.initContainers[init-replica].args[62]:
     other: -c
   spec.template.spec.initContainers[init-replica].args[63]:
+    other: primary_slot_name=nx_replica
+  spec.template.spec.initContainers[init-replica].args[64]:
+    other: -c
+  spec.template.spec.initContainers[init-replica].args[65]:
+    other: sync_replication_slots=on
+  spec.template.spec.initContainers[init-replica].args[66]:
+    other: -c
+  spec.template.spec.initContainers[init-replica].args[67]:
     other: primary_conninfo=host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 user=repl_user dbname=postgres application_name=nx-postgresql-replica-0 passfile=/var/run/postgresql/pgpass sslmode=prefer connect_timeout=5
   spec.template.spec.initContainers[init-replica].volumeMounts[tls]:
     other:

@@ -222,8 +222,10 @@ StatefulSet nx-broker/nx-redis:
     staging: $(ZONE)/$(NODE_NAME)
     other: ""
   spec.template.spec.containers[redis].args[32]:
+    staging: --maxmemory-clients
     other: --cluster-require-full-coverage
   spec.template.spec.containers[redis].args[33]:
+    staging: 25%
     other: no
   spec.template.spec.containers[redis].args[34]:
     other: --cluster-allow-replica-migration
@@ -245,6 +247,10 @@ StatefulSet nx-broker/nx-redis:
     other: --syslog-ident
   spec.template.spec.containers[redis].args[43]:
     other: $(ZONE)/$(NODE_NAME)
+  spec.template.spec.containers[redis].args[44]:
+    other: --maxmemory-clients
+  spec.template.spec.containers[redis].args[45]:
+    other: 25%
   spec.template.spec.containers[redis].ports[redis-tls]:
     other:
       containerPort: 6380

@@ -247,7 +247,7 @@ StatefulSet nx-persistent/nx-postgresql-replica:
   spec.template.spec.containers[postgresql].args[35]:
     staging-offered: hba_file=/scripts/pg_hba.conf
     other: hba_file=/scripts/pg_hba-tls.conf
-  spec.template.spec.containers[postgresql].args[63]:
+  spec.template.spec.containers[postgresql].args[67]:
     staging-offered: primary_conninfo=host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 user=repl_user dbname=postgres application_name=nx-postgresql-replica-0 passfile=/var/run/postgresql/pgpass sslmode=prefer connect_timeout=5
     other: primary_conninfo=host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 user=repl_user dbname=postgres application_name=nx-postgresql-replica-0 passfile=/var/run/postgresql/pgpass sslmode=verify-full connect_timeout=5
   spec.template.spec.containers[postgresql].env[PGSSLMODE]:
@@ -261,7 +261,7 @@ StatefulSet nx-persistent/nx-postgresql-replica:
   spec.template.spec.initContainers[init-replica].args[35]:
     staging-offered: hba_file=/scripts/pg_hba.conf
     other: hba_file=/scripts/pg_hba-tls.conf
-  spec.template.spec.initContainers[init-replica].args[63]:
+  spec.template.spec.initContainers[init-replica].args[67]:
     staging-offered: primary_conninfo=host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 user=repl_user dbname=postgres application_name=nx-postgresql-replica-0 passfile=/var/run/postgresql/pgpass sslmode=prefer connect_timeout=5
     other: primary_conninfo=host=nx-postgresql-primary.nx-persistent.svc.cluster.local port=5432 user=repl_user dbname=postgres application_name=nx-postgresql-replica-0 passfile=/var/run/postgresql/pgpass sslmode=verify-full connect_timeout=5
   spec.template.spec.initContainers[init-replica].env[PGSSLMODE]:

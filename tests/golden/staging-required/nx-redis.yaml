@@ -155,8 +155,14 @@ StatefulSet nx-broker/nx-redis:
     other: $(ZONE)/$(NODE_NAME)
   spec.template.spec.containers[redis].args[42]:
     staging-offered: --syslog-ident
+    other: --maxmemory-clients
   spec.template.spec.containers[redis].args[43]:
     staging-offered: $(ZONE)/$(NODE_NAME)
+    other: 25%
+  spec.template.spec.containers[redis].args[44]:
+    staging-offered: --maxmemory-clients
+  spec.template.spec.containers[redis].args[45]:
+    staging-offered: 25%
   spec.template.spec.containers[redis].env[PORT].value:
     staging-offered: "6379"
     other: "6380"

@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    staging-offered: 21ca518419943431588100ea83d5343e1b746d21af2eb50211f4565ede8b41ff
-    other: 88644c34d9bf344ca389e2a2e7cd92dfdbd329ff9c1e69a6021be23578132396
+    staging-offered: 8730263724f126c9da1cada528640b3f2663117586fdad108ebf6648bed164c2
+    other: c8a064fd44943c057e7160fd58ef2322bda0b77917974eea262e8630e1c6753a
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

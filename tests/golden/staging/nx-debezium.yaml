@@ -9,21 +9,21 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     dispatcher.sql: components/stores/debezium/capture/dispatcher.sql cbeeecf0c6d1
     existing-tables.sql: components/stores/debezium/capture/existing-tables.sql e26f0a2c9aaf
     follow.sql: components/stores/debezium/capture/follow.sql a1c1c4238fb5
-    freshness.sql: components/stores/debezium/capture/freshness.sql cac243cbb43e
-    gaps.sql: components/stores/debezium/capture/gaps.sql 733aef91c85e
+    freshness.sql: components/stores/debezium/capture/freshness.sql f034462cef36
+    gaps.sql: components/stores/debezium/capture/gaps.sql 9551e7c28df4
     heartbeat.sql: components/stores/debezium/capture/heartbeat.sql 9d123049c67b
     known-tables.sql: components/stores/debezium/capture/known-tables.sql da6fe5f6b067
     limits.sql: components/stores/debezium/capture/limits.sql 641957c63395
     locks.sql: components/stores/common/locks.sql f2e0733c5413
     lost-worker.sql: components/stores/debezium/capture/lost-worker.sql a93aaa40576f
     messages.sql: components/stores/debezium/capture/messages.sql 4116e672edda
-    notices.sql: components/stores/debezium/capture/notices.sql fe3ea173a9a7
+    notices.sql: components/stores/debezium/capture/notices.sql d04df26bcd4a
     obstacles.sql: components/stores/debezium/capture/obstacles.sql 0cf69154145d
-    problems.sql: components/stores/debezium/capture/problems.sql ff738b998ac0
+    problems.sql: components/stores/debezium/capture/problems.sql cc315c0856a8
     publication.sql: components/stores/debezium/capture/publication.sql 6356f40621f9
     read-rights.sql: components/stores/debezium/capture/read-rights.sql b838d211c007
-    replica-identity.sql: components/stores/debezium/capture/replica-identity.sql 8584bbde62af
-    requests.sql: components/stores/debezium/capture/requests.sql 38a7e8b38a17
+    replica-identity.sql: components/stores/debezium/capture/replica-identity.sql 1291d8771833
+    requests.sql: components/stores/debezium/capture/requests.sql c40a70865786
     returned-schemas.sql: components/stores/debezium/capture/returned-schemas.sql ec1b2c2af32e
     shape.sql: components/stores/debezium/capture/shape.sql eb639a6bf04a
     signals.sql: components/stores/debezium/capture/signals.sql e04ba9b6fc0d
@@ -45,7 +45,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
 ConfigMap nx-search/nx-debezium:
   apiVersion: v1
   data:
-    check.sh: components/stores/debezium/check.sh 1b2379949b08
+    check.sh: components/stores/debezium/check.sh 08ec331fc01d
     connect-distributed.properties: |
       # Configures a Kafka Connect worker. The worker reads secrets from files when it needs them, so no configuration contains a secret.
       config.providers=env,secret
@@ -180,7 +180,7 @@ ConfigMap nx-search/nx-debezium:
         "topic.creation.default.compression.type": "producer",
         "poll.interval.ms": "50"
       }
-    health.sh: components/stores/debezium/health.sh d1321b2035e9
+    health.sh: components/stores/debezium/health.sh 5a253d673689
     log4j.properties: components/stores/debezium/log4j.properties 722b04bb0ed7
     probe.sh: components/stores/debezium/probe.sh df469098ef63
     ready.sh: components/stores/debezium/ready.sh 32c4f20cce50
@@ -224,7 +224,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 03e784de0a57203127df8d319b7d3239321f19cdc388981df5d9d5dd1c5a2742
+          checksum/files: 3d10e7ac2e318e65b1ca972d27b54c0a1e73ab41426ee68896b50e6470804c17
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -390,7 +390,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 0757be852bf858413f423933088f8dbd0a9d505dddf182157850e3980327b575
+          checksum/files: c28b8449773d364575744a1a762abf9f7aaca515a0993db44c6fe5c7b29bc682
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -1,12 +1,14 @@
 ConfigMap nx-broker/nx-kafka:
   apiVersion: v1
   data:
-    check.sh: components/stores/kafka/statefulset/check.sh 985f4c270178
+    check.sh: components/stores/kafka/statefulset/check.sh b2f7da7f1a03
     cluster-id: AAAAAAAAQACAAAAAAAAAAA
     init.sh: components/stores/kafka/statefulset/init.sh b75e7f4d04bb
     log4j2.yaml: components/stores/kafka/statefulset/log4j2.yaml 2e43c874fa2f
+    protocol.awk: components/stores/kafka/statefulset/protocol.awk 1c817401a510
     quorum.sh: components/stores/kafka/statefulset/quorum.sh 766b8199cc18
-    replication.sh: components/stores/kafka/statefulset/replication.sh 6fcf59a06234
+    replication.sh: components/stores/kafka/statefulset/replication.sh 482280cb47ef
+    request.sh: components/stores/kafka/statefulset/request.sh fe8aaf194a6e
     server.properties: |
       # Common to all brokers; init.sh adds the properties of each broker.
 
@@ -53,6 +55,9 @@ ConfigMap nx-broker/nx-kafka:
     stop.sh: components/stores/kafka/statefulset/stop.sh 9bdeda93e174
     tool.sh: components/stores/kafka/statefulset/tool.sh 2fd6a6ecb52f
     topics.sh: components/stores/kafka/statefulset/topics.sh 32f26584bb20
+    unread-hours: |
+      24
+    unread.awk: components/stores/kafka/statefulset/unread.awk 07f2d3534daf
     users.sh: components/stores/kafka/statefulset/users.sh d714e45986d9
   kind: ConfigMap
   metadata:
@@ -391,7 +396,7 @@ StatefulSet nx-broker/nx-kafka:
     template:
       metadata:
         annotations:
-          checksum/files: e353f0532fe14aa8c5d78a254e7f403ebf92c8e1e8c063f5e093c8a2ae1457ba
+          checksum/files: 104b53f579d3ac2f02ea31595d078850fde077048cfa9e7f65a3ef5220121247
           checksum/jaas: c0618315ad4a3cc9f72845fbd86c4beaf27b115fd8a54fd6d73757728e0b4fb0
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -80,19 +80,20 @@ ConfigMap nx-persistent/nx-pgbouncer:
 ConfigMap nx-persistent/nx-postgresql-scripts:
   apiVersion: v1
   data:
-    adopt-passwords.sh: components/stores/postgresql/statefulset/adopt-passwords.sh 5b2420bfd711
+    adopt-passwords.sh: components/stores/postgresql/statefulset/adopt-passwords.sh 7f34ef4553f3
     alive-replica.sh: components/stores/postgresql/statefulset/alive-replica.sh 1529f9181d92
     alive.sh: components/stores/postgresql/statefulset/alive.sh 8877485370d8
-    bootstrap.sql: components/stores/postgresql/statefulset/bootstrap.sql c698566b6808
+    bootstrap.sql: components/stores/postgresql/statefulset/bootstrap.sql ccb5eb347f5b
     check.sh: components/stores/postgresql/statefulset/check.sh 509677d0c31b
-    common.sh: components/stores/postgresql/statefulset/common.sh c715b7c83537
-    init-primary.sh: components/stores/postgresql/statefulset/init-primary.sh 3b87a5aaeeb4
+    common.sh: components/stores/postgresql/statefulset/common.sh 7b59bff3a7e4
+    init-primary.sh: components/stores/postgresql/statefulset/init-primary.sh 8eb4d5c659e4
     init-replica.sh: components/stores/postgresql/statefulset/init-replica.sh fbf8f7026ba2
+    lost-commits.sql: components/stores/postgresql/statefulset/lost-commits.sql 47b1793cadfb
     ownership.sql: components/stores/postgresql/ownership.sql abbcda0ba00d
     pg_hba.conf: components/stores/postgresql/statefulset/pg_hba.conf b62233d4fa9e
     prepare-replica.sh: components/stores/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
     primary-problems.sql: components/stores/postgresql/primary-problems.sql 04ec16568f2f
-    promote.sh: components/stores/postgresql/statefulset/promote.sh 59994a722d5a
+    promote.sh: components/stores/postgresql/statefulset/promote.sh 7940a5844509
     standby.sh: components/stores/postgresql/statefulset/standby.sh 2ccf6aa2d67b
     start-primary.sh: components/stores/postgresql/statefulset/start-primary.sh 3114799fa148
     start-replica.sh: components/stores/postgresql/statefulset/start-replica.sh c0c83b8e8680
@@ -575,7 +576,7 @@ StatefulSet nx-persistent/nx-postgresql-primary:
     template:
       metadata:
         annotations:
-          checksum/files: b18d0584fa61d50469f2a9cfe683f86454a34e7ad26f87c26ac8c0865bbe75ea
+          checksum/files: 9eb3bf001fc727075926a36c7121f287c46028cc2972eb8e80743e213a0ede14
           checksum/nx-seller-operator: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
           checksum/postgres: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
           checksum/repl-user: 59982f57b0ac60b36b9231a5a714b71bf8c557660a70ade153e5d18b006e3ccf
@@ -639,6 +640,10 @@ StatefulSet nx-persistent/nx-postgresql-primary:
               - tcp_keepalives_count=8
               - -c
               - tcp_user_timeout=5min
+              - -c
+              - log_lock_waits=on
+              - -c
+              - temp_file_limit=4GB
             command:
               - sh
               - /scripts/start-primary.sh
@@ -775,6 +780,10 @@ StatefulSet nx-persistent/nx-postgresql-primary:
               - tcp_keepalives_count=8
               - -c
               - tcp_user_timeout=5min
+              - -c
+              - log_lock_waits=on
+              - -c
+              - temp_file_limit=4GB
             command:
               - sh
               - /scripts/init-primary.sh
@@ -856,7 +865,7 @@ StatefulSet nx-persistent/nx-postgresql-primary:
             name: run
           - emptyDir:
               medium: Memory
-              sizeLimit: 256Mi
+              sizeLimit: 4Gi
             name: shm
           - emptyDir:
               sizeLimit: 64Mi
@@ -923,7 +932,7 @@ StatefulSet nx-persistent/nx-postgresql-replica:
     template:
       metadata:
         annotations:
-          checksum/files: ea95e0cfbcd2bb5c2c9dd196d7a43e3a6aed8ba308f4e6f7425b56795c9d7205
+          checksum/files: 75ad49995892f55ef354b2cd2d5ee5a4359d9c574308c0ba53cb7a3b0eb6aa16
           checksum/repl-user: 59982f57b0ac60b36b9231a5a714b71bf8c557660a70ade153e5d18b006e3ccf
         labels:
           app.kubernetes.io/component: replica
@@ -987,6 +996,10 @@ StatefulSet nx-persistent/nx-postgresql-replica:
               - tcp_keepalives_count=8
               - -c
               - tcp_user_timeout=5min
+              - -c
+              - log_lock_waits=on
+              - -c
+              - temp_file_limit=4GB
               - -c
               - primary_slot_name=nx_replica
               - -c
@@ -1135,6 +1148,10 @@ StatefulSet nx-persistent/nx-postgresql-replica:
               - -c
               - tcp_user_timeout=5min
               - -c
+              - log_lock_waits=on
+              - -c
+              - temp_file_limit=4GB
+              - -c
               - primary_slot_name=nx_replica
               - -c
               - sync_replication_slots=on
@@ -1213,7 +1230,7 @@ StatefulSet nx-persistent/nx-postgresql-replica:
             name: run
           - emptyDir:
               medium: Memory
-              sizeLimit: 256Mi
+              sizeLimit: 2Gi
             name: shm
           - emptyDir:
               sizeLimit: 64Mi

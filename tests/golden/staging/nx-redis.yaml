@@ -2,17 +2,21 @@ ConfigMap nx-broker/nx-redis:
   apiVersion: v1
   data:
     alive.sh: components/stores/redis/node/alive.sh 41ee93519f03
-    check.awk: components/stores/redis/admin/check.awk dcb568200551
-    check.sh: components/stores/redis/admin/check.sh bd55d7bcb334
+    check.awk: components/stores/redis/admin/check.awk af4bc933d28d
+    check.sh: components/stores/redis/admin/check.sh 9274281d2042
     cluster-init.sh: components/stores/redis/job/cluster-init.sh 7958a2b17c0b
-    cluster.sh: components/stores/redis/plan/cluster.sh 0b11a0bc79a4
+    cluster.sh: components/stores/redis/plan/cluster.sh 11e6d306b7f5
     common.sh: components/stores/redis/common.sh 5c903f620015
     configure.sh: components/stores/redis/admin/configure.sh 7a613721432c
+    disconnect.sh: components/stores/redis/admin/disconnect.sh 33cd74d901bb
+    evictable.lua: components/stores/redis/admin/evictable.lua 8857c30874e2
     hosts: |
       nx-redis-0.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-1.nx-redis-headless.nx-broker.svc.cluster.local nx-redis-2.nx-redis-headless.nx-broker.svc.cluster.local
     logins.sh: components/stores/redis/logins/logins.sh 0629a4a0cd71
     masters: |
       3
+    memory-percent: |
+      85
     min-replicas-to-write: |
       0
     node.sh: components/stores/redis/node/node.sh d11ef5af41f3
@@ -52,7 +56,7 @@ Job nx-broker/nx-redis-cluster-init:
     template:
       metadata:
         annotations:
-          checksum/files: f2e7e2c76583e0c7cf639a2d5c1d756283f60a3c677139fbc31d5f051b1cbaaf
+          checksum/files: bb17f5f6374652b1c17947b3f9ffb2784f493b797c44a90a6f4b9286e533919b
           checksum/password: cf7bbce50b2a00d9113022c623202627e3eb5133df590111e329dbbf0832f616
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -332,6 +336,8 @@ StatefulSet nx-broker/nx-redis:
               - hostname
               - --syslog-ident
               - $(ZONE)/$(NODE_NAME)
+              - --maxmemory-clients
+              - 25%
             command:
               - sh
               - /scripts/start.sh

@@ -1,0 +1,7 @@
+Job nx-broker/nx-redis-trial:
+  spec.template.spec.containers[trial].image:
+    production: redis:7-alpine
+    other: local.bana/pypi-redis:7.4
+  spec.template.spec.nodeSelector:
+    production:
+      node.kubernetes.io/pool: default

@@ -36,7 +36,6 @@ export function checkedServers(port: number, shortened: Readonly<Record<string, 
     text.replace(/interval '([^']+)'/g, (_, interval: string) => `interval '${shortened[interval] ?? interval}'`);
   const operated = path.join(scripts, "cloudnative-pg");
   cpSync(path.join(store, "cloudnative-pg"), operated, { recursive: true });
-  cpSync(path.join(store, "reconcile/sequence-use.sql"), path.join(scripts, "sequence-use.sql"));
   for (const file of sharedFiles) {
     const text = shorten(readFileSync(path.join(scripts, file), "utf8"));
     for (const folder of [scripts, operated]) writeFileSync(path.join(folder, file), text);
@@ -120,8 +119,7 @@ export function checkedServers(port: number, shortened: Readonly<Record<string, 
     const login = path.join(primary.environment["CREDENTIALS"] ?? "", "metrics");
     mkdirSync(login);
     for (const file of ["username", "password"]) writeFileSync(path.join(login, file), "nx_metrics");
-    for (const file of ["exporters/role.sql", "sequence-use.sql"])
-      expect(primary.job(file, `PGHOST=${addresses.get(primary) ?? ""}`)).toEqual(well);
+    expect(primary.job("exporters/role.sql", `PGHOST=${addresses.get(primary) ?? ""}`)).toEqual(well);
 
     expect(replica.script("init-replica.sh")).toMatchObject({ code: 0 });
     const source = `host=${addresses.get(primary) ?? ""} port=${String(port)} user=streaming_replica application_name=nx-postgresql-2`;

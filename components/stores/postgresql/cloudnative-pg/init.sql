@@ -9,3 +9,4 @@ select format('grant connect on database postgres to %I; alter role %1$I created
 \gexec
 
 \ir ownership.sql
+\i sequence-use.sql

@@ -11,7 +11,7 @@ import { service } from "../../../kubernetes/objects/service.ts";
 import { RoleSecret } from "../../common/passwords/role-secret.ts";
 import { database, roles } from "../names.ts";
 import { timezone } from "../parameters.ts";
-import { problemFiles } from "../problems/files.ts";
+import { problemFiles, sequenceUseFiles } from "../problems/files.ts";
 import { postgresqlTransport, type PostgresqlTransport } from "../transport.ts";
 import type { StoreContext } from "../../common/context.ts";
 import { sqlJob } from "../../common/sql-job.ts";
@@ -233,7 +233,11 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       {
         endpoint: initDatabase,
         container: "init",
-        files: { ...readFiles(import.meta.dirname, ["init.sql"]), ...readFiles(sharedFolder, ["ownership.sql"]) },
+        files: {
+          ...readFiles(import.meta.dirname, ["init.sql"]),
+          ...readFiles(sharedFolder, ["ownership.sql"]),
+          ...sequenceUseFiles(),
+        },
         secrets: { app: this.app.secretName },
         env: { AWAITED: "app" },
         checksums: { superuser: this.superuser.checksum, app: this.app.checksum },

@@ -15,5 +15,5 @@ export const problemFiles = (): Files =>
     "read-sequences.sql",
   ]);
 
-/** The part of the check that the exporters need as a function. */
-export const sequenceReader = (): Files => readFiles(import.meta.dirname, ["read-sequences.sql"]);
+/** The files with which a Job creates the function that the metric of sequences calls. */
+export const sequenceUseFiles = (): Files => readFiles(import.meta.dirname, ["sequence-use.sql", "read-sequences.sql"]);

@@ -1,5 +1,5 @@
 -- A PL/pgSQL block that finds out how much of its range each sequence has used. The check runs it in every database, and
--- reconcile/sequence-use.sql makes it a function for the exporters. They declare the variables `may_commit` (boolean), `fullest`
+-- sequence-use.sql makes it a function for the exporters. They declare the variables `may_commit` (boolean), `fullest`
 -- (numeric, the largest share) and `nearly_used` (jsonb[], the sequences that have used 75%).
 declare
   -- A sequence stays locked until the transaction ends, and all sessions share one table of locks. Where the block cannot commit, it

@@ -11,7 +11,6 @@ set data_layer.declared = :'declared';
 \ir changes.sql
 \ir clients.sql
 \ir extensions.sql
-\ir sequence-use.sql
 
 -- Last, so that one client's trouble holds up nothing for the others.
 do $$

@@ -11,7 +11,6 @@ import { opaqueSecret } from "../../../kubernetes/objects/objects.ts";
 import { literal } from "../../../kubernetes/objects/pod.ts";
 import { checksumsOf, ClientLogin } from "../../common/passwords/client-login.ts";
 import { declaredTimeouts } from "../parameters.ts";
-import { sequenceReader } from "../problems/files.ts";
 import type { StoreContext } from "../../common/context.ts";
 import { sqlJob } from "../../common/sql-job.ts";
 import { observedObject, observedPrimary, readyPods } from "../../../kubernetes/update/observed.ts";
@@ -68,7 +67,6 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
       "clients.sql",
       "extensions.sql",
       "timeouts.sql",
-      "sequence-use.sql",
     ]);
     const job = { endpoint: postgresqlReconcile, secrets: { clients: name }, checksums: checksumsOf(this.logins) };
     const inputs = [secret, ...this.logins];
@@ -80,12 +78,7 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
     sqlJob(
       name,
       args,
-      {
-        ...job,
-        container: "reconcile",
-        files: { ...files, ...sequenceReader() },
-        env: { DECLARED: literal(declaration(settings)) },
-      },
+      { ...job, container: "reconcile", files, env: { DECLARED: literal(declaration(settings)) } },
       { ...own, hooks: repeatWarnings(name, args.api), dependsOn: [...inputs, ...this.loginsReady, ...args.readers] },
     );
     this.registerOutputs();

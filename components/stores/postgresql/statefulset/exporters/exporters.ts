@@ -7,6 +7,7 @@ import { configMap } from "../../../../kubernetes/objects/objects.ts";
 import { configFiles, type EnvironmentValue } from "../../../../kubernetes/objects/pod.ts";
 import type { RoleSecret } from "../../../common/passwords/role-secret.ts";
 import { database } from "../../names.ts";
+import { sequenceUseFiles } from "../../problems/files.ts";
 import type { StoreContext } from "../../../common/context.ts";
 import { sqlJob } from "../../../common/sql-job.ts";
 import type { PostgresqlTransport } from "../../transport.ts";
@@ -39,7 +40,7 @@ export class PostgresqlExporters extends pulumi.ComponentResource {
     const own = { parent: this };
     const [tls, ssl] = [transport.clientPod({}), transport.exporterQuery];
     const checksums = { login: args.login.checksum };
-    const files = readFiles(import.meta.dirname, ["role.sql"]);
+    const files = { ...readFiles(import.meta.dirname, ["role.sql"]), ...sequenceUseFiles() };
     // A Job and no part of the primary's start, which would restart it when monitoring is switched on.
     const ready = sqlJob(
       job,

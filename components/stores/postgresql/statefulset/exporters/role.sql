@@ -7,3 +7,5 @@ select format('create role %I', :'role')
 \gexec
 alter role :"role" login connection limit 5 password :'password';
 grant pg_monitor to :"role";
+
+\i sequence-use.sql

@@ -15,7 +15,7 @@ ConfigMap nx-internal/nx-dashboard-kafka (not in staging):
 ConfigMap nx-internal/nx-dashboard-overview (not in staging):
   apiVersion: v1
   data:
-    overview.json: components/layer/monitoring/dashboards/overview.json 9da04621aecf
+    overview.json: components/layer/monitoring/dashboards/overview.json 1b5d5982ba39
   kind: ConfigMap
   metadata:
     annotations:
@@ -29,7 +29,7 @@ ConfigMap nx-internal/nx-dashboard-overview (not in staging):
 ConfigMap nx-internal/nx-dashboard-postgresql (not in staging):
   apiVersion: v1
   data:
-    postgresql.json: components/layer/monitoring/dashboards/postgresql.json dee0763ea663
+    postgresql.json: components/layer/monitoring/dashboards/postgresql.json c9847b39195d
   kind: ConfigMap
   metadata:
     annotations:
@@ -247,6 +247,60 @@ PrometheusRule nx-internal/nx-alerts (not in staging):
             for: 2m
             labels:
               severity: critical
+          - alert: BanaPostgresqlLockQueue
+            annotations:
+              description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- sh /projected/check.sh 3 1 15 21474836480"
+              runbook_url: docs/on-call.md#queries-are-slow-or-hang
+              summary: Sessions have waited up to {{ $value | humanizeDuration }} for a lock in PostgreSQL
+            expr: max by (cluster, prometheus) (cnpg_bana_lock_wait_seconds{namespace="nx-persistent"}) > 30
+            for: 2m
+            labels:
+              severity: critical
+          - alert: BanaPostgresqlOldTransaction
+            annotations:
+              description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- sh /projected/check.sh 3 1 15 21474836480"
+              runbook_url: docs/on-call.md#queries-are-slow-or-hang
+              summary: "A transaction has been open for over an hour: vacuum cannot remove dead rows, so tables grow"
+            expr: max by (cluster, prometheus) (cnpg_bana_old_transactions{namespace="nx-persistent"}) > 0
+            for: 5m
+            labels:
+              severity: warning
+          - alert: BanaPostgresqlWraparound
+            annotations:
+              description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- sh /projected/check.sh 3 1 15 21474836480"
+              runbook_url: docs/on-call.md#transaction-ids-run-out
+              summary: "A database has used {{ $value | humanizePercentage }} of its {{ $labels.counter }} IDs: PostgreSQL refuses writes when they run out"
+            expr: max by (cluster, prometheus, counter) (cnpg_bana_id_age{namespace="nx-persistent"} > cnpg_bana_id_warning_age{namespace="nx-persistent"}) / 2^31
+            for: 5m
+            labels:
+              severity: warning
+          - alert: BanaPostgresqlSequenceUsed
+            annotations:
+              description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- sh /projected/check.sh 3 1 15 21474836480"
+              runbook_url: docs/on-call.md#a-sequence-runs-out
+              summary: "A sequence has used {{ $value | humanizePercentage }} of what its column can hold: inserts fail at the end"
+            expr: max by (cluster, prometheus) (max_over_time(cnpg_bana_sequence_used_ratio{namespace="nx-persistent"}[10m])) >= 0.75
+            for: 15m
+            labels:
+              severity: warning
+          - alert: BanaPostgresqlDamagedPage
+            annotations:
+              description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- sh /projected/check.sh 3 1 15 21474836480"
+              runbook_url: docs/on-call.md#a-page-is-damaged
+              summary: "A PostgreSQL server has read a page with a wrong checksum: queries and vacuum fail on that page"
+            expr: max by (cluster, prometheus) (cnpg_bana_damaged_databases{namespace="nx-persistent"}) > 0
+            for: 2m
+            labels:
+              severity: critical
+          - alert: BanaPostgresqlReplicaLate
+            annotations:
+              description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- sh /projected/check.sh 3 1 15 21474836480"
+              runbook_url: docs/on-call.md#a-replica-is-late
+              summary: A replica replays {{ $value | humanizeDuration }} behind the primary, so it answers with old data
+            expr: max by (cluster, prometheus) (cnpg_bana_replay_lag_seconds{namespace="nx-persistent"}) > 300
+            for: 5m
+            labels:
+              severity: warning
           - alert: BanaCaptureStopped
             annotations:
               description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- psql --username=postgres --command='select * from debezium.problems()' --dbname=nx_seller_core"

@@ -203,13 +203,13 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.bootstrap.sql:
     staging: components/stores/postgresql/statefulset/bootstrap.sql ccb5eb347f5b
   data.check.sh:
-    staging: components/stores/postgresql/statefulset/check.sh 509677d0c31b
-    other: components/stores/postgresql/cloudnative-pg/check.sh 94e329a7e59c
+    staging: components/stores/postgresql/statefulset/check.sh 1dd8d838c668
+    other: components/stores/postgresql/cloudnative-pg/check.sh b5983b0a4dd6
   data.common.sh:
     staging: components/stores/postgresql/statefulset/common.sh 7b59bff3a7e4
-    other: components/stores/postgresql/cloudnative-pg/common.sh faf72a43b6e4
+    other: components/stores/postgresql/cloudnative-pg/common.sh 96108e08efa3
   data.init-primary.sh:
-    staging: components/stores/postgresql/statefulset/init-primary.sh 8eb4d5c659e4
+    staging: components/stores/postgresql/statefulset/init-primary.sh 4d4bb0a22fbb
   data.init-replica.sh:
     staging: components/stores/postgresql/statefulset/init-replica.sh fbf8f7026ba2
   data.lost-commits.sql:
@@ -233,9 +233,9 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.unlogged.sql:
     staging: components/stores/common/unlogged.sql 1588ac12f497
   data.archive-problems.sql:
-    other: components/stores/postgresql/cloudnative-pg/archive-problems.sql 43790c327523
+    other: components/stores/postgresql/cloudnative-pg/archive-problems.sql c256d270c821
   data.check-pooler.sh:
-    other: components/stores/postgresql/cloudnative-pg/check-pooler.sh 40f3844698ee
+    other: components/stores/postgresql/cloudnative-pg/check-pooler.sh 98aedae910ec
   data.started.sh:
     other: components/stores/postgresql/cloudnative-pg/started.sh dc5c977b9858
   data.virtual-hosted.ini:
@@ -1277,7 +1277,7 @@ Secret nx-persistent/nx-postgresql-metrics (not in staging):
     namespace: nx-persistent
   stringData:
     secret:
-      metrics.yaml: components/stores/postgresql/metrics.yaml 86615f5bf650
+      metrics.yaml: components/stores/postgresql/metrics.yaml efd671ec6113
   type: Opaque
 Secret nx-persistent/nx-postgresql-replication-secret (in staging only): null
 Secret nx-persistent/nx-postgresql-superuser-secret:

@@ -6,7 +6,7 @@ ConfigMap nx-internal/nx-alerts (not in staging):
         - name: bana-data-layer
           rules:
             - alert: BanaPostgresqlDown
-              expr: max by (cluster, prometheus) (pg_up{namespace="nx-persistent"}) == 0
+              expr: max by (cluster, prometheus) (pg_up{namespace="nx-persistent", standby=""}) == 0
               for: 2m
               labels:
                 severity: critical
@@ -15,7 +15,7 @@ ConfigMap nx-internal/nx-alerts (not in staging):
                 description: "First: kubectl --namespace nx-persistent get pods --output wide"
                 runbook_url: docs/on-call.md#postgresql-is-down
             - alert: BanaPostgresqlReplicaMissing
-              expr: (count by (cluster, prometheus) (pg_stat_replication_pg_wal_lsn_diff{namespace="nx-persistent", application_name=~"nx-postgresql-.+", state!="backup"}) or 0 * max by (cluster, prometheus) (pg_up{namespace="nx-persistent"})) < 1 and on (cluster, prometheus) max by (cluster, prometheus) (pg_up{namespace="nx-persistent"}) == 1
+              expr: (count by (cluster, prometheus) (pg_stat_replication_pg_wal_lsn_diff{namespace="nx-persistent", application_name=~"nx-postgresql-.+", state!="backup"}) or 0 * max by (cluster, prometheus) (pg_up{namespace="nx-persistent", standby=""})) < 1 and on (cluster, prometheus) max by (cluster, prometheus) (pg_up{namespace="nx-persistent", standby=""}) == 1
               for: 10m
               labels:
                 severity: warning
@@ -42,7 +42,7 @@ ConfigMap nx-internal/nx-alerts (not in staging):
                 description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- psql --username=postgres --command='select usename, client_addr, state, count(*) from pg_stat_activity group by 1, 2, 3 order by 4 desc'"
                 runbook_url: docs/on-call.md#too-many-connections
             - alert: BanaPostgresqlClientsWait
-              expr: max by (cluster, prometheus) (pgbouncer_pools_client_maxwait_seconds{namespace="nx-persistent"}) > 5 and on (cluster, prometheus) max by (cluster, prometheus) (pg_up{namespace="nx-persistent"}) == 1
+              expr: max by (cluster, prometheus) (pgbouncer_pools_client_maxwait_seconds{namespace="nx-persistent"}) > 5 and on (cluster, prometheus) max by (cluster, prometheus) (pg_up{namespace="nx-persistent", standby=""}) == 1
               for: 2m
               labels:
                 severity: critical
@@ -50,8 +50,62 @@ ConfigMap nx-internal/nx-alerts (not in staging):
                 summary: Clients have waited up to {{ $value | humanizeDuration }} for a PostgreSQL connection
                 description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- psql --username=postgres --command='select pid, state, now() - xact_start, left(query, 50) from pg_stat_activity order by xact_start'"
                 runbook_url: docs/on-call.md#too-many-connections
+            - alert: BanaPostgresqlLockQueue
+              expr: max by (cluster, prometheus) (bana_lock_wait_seconds{namespace="nx-persistent"}) > 30
+              for: 2m
+              labels:
+                severity: critical
+              annotations:
+                summary: Sessions have waited up to {{ $value | humanizeDuration }} for a lock in PostgreSQL
+                description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- sh /scripts/check.sh; kubectl --namespace nx-persistent exec service/nx-postgresql-replica -- sh /scripts/check.sh"
+                runbook_url: docs/on-call.md#queries-are-slow-or-hang
+            - alert: BanaPostgresqlOldTransaction
+              expr: max by (cluster, prometheus) (bana_old_transactions{namespace="nx-persistent"}) > 0
+              for: 5m
+              labels:
+                severity: warning
+              annotations:
+                summary: "A transaction has been open for over an hour: vacuum cannot remove dead rows, so tables grow"
+                description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- sh /scripts/check.sh; kubectl --namespace nx-persistent exec service/nx-postgresql-replica -- sh /scripts/check.sh"
+                runbook_url: docs/on-call.md#queries-are-slow-or-hang
+            - alert: BanaPostgresqlWraparound
+              expr: max by (cluster, prometheus, counter) (bana_id_age{namespace="nx-persistent"} > bana_id_warning_age{namespace="nx-persistent"}) / 2^31
+              for: 5m
+              labels:
+                severity: warning
+              annotations:
+                summary: "A database has used {{ $value | humanizePercentage }} of its {{ $labels.counter }} IDs: PostgreSQL refuses writes when they run out"
+                description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- sh /scripts/check.sh"
+                runbook_url: docs/on-call.md#transaction-ids-run-out
+            - alert: BanaPostgresqlSequenceUsed
+              expr: max by (cluster, prometheus) (max_over_time(bana_sequence_used_ratio{namespace="nx-persistent"}[10m])) >= 0.75
+              for: 15m
+              labels:
+                severity: warning
+              annotations:
+                summary: "A sequence has used {{ $value | humanizePercentage }} of what its column can hold: inserts fail at the end"
+                description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- sh /scripts/check.sh"
+                runbook_url: docs/on-call.md#a-sequence-runs-out
+            - alert: BanaPostgresqlDamagedPage
+              expr: max by (cluster, prometheus) (bana_damaged_databases{namespace="nx-persistent"}) > 0
+              for: 2m
+              labels:
+                severity: critical
+              annotations:
+                summary: "A PostgreSQL server has read a page with a wrong checksum: queries and vacuum fail on that page"
+                description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- sh /scripts/check.sh; kubectl --namespace nx-persistent exec service/nx-postgresql-replica -- sh /scripts/check.sh"
+                runbook_url: docs/on-call.md#a-page-is-damaged
+            - alert: BanaPostgresqlReplicaLate
+              expr: max by (cluster, prometheus) (bana_replay_lag_seconds{namespace="nx-persistent"}) > 300
+              for: 5m
+              labels:
+                severity: warning
+              annotations:
+                summary: A replica replays {{ $value | humanizeDuration }} behind the primary, so it answers with old data
+                description: "First: kubectl --namespace nx-persistent exec service/nx-postgresql-primary -- sh /scripts/check.sh"
+                runbook_url: docs/on-call.md#a-replica-is-late
             - alert: BanaCaptureStopped
-              expr: (max by (cluster, prometheus) (bana_capture_age_seconds{namespace="nx-persistent"}) or Inf + max by (cluster, prometheus) (pg_up{namespace="nx-persistent"})) > 60 and on (cluster, prometheus) max by (cluster, prometheus) (pg_up{namespace="nx-persistent"}) == 1
+              expr: (max by (cluster, prometheus) (bana_capture_age_seconds{namespace="nx-persistent"}) or Inf + max by (cluster, prometheus) (pg_up{namespace="nx-persistent", standby=""})) > 60 and on (cluster, prometheus) max by (cluster, prometheus) (pg_up{namespace="nx-persistent", standby=""}) == 1
               for: 3m
               labels:
                 severity: critical
@@ -213,7 +267,7 @@ ConfigMap nx-internal/nx-alerts (not in staging):
                 description: "First: kubectl --namespace nx-persistent get configmap nx-tls --output yaml"
                 runbook_url: docs/on-call.md#an-expired-certificate
             - alert: BanaMetricsMissing
-              expr: label_replace((absent(pg_up{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(pg_up{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (pg_up{namespace=~"nx-(persistent|broker|search)"})), "metric", "pg_up", "", "") or label_replace((absent(pgbouncer_up{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(pgbouncer_up{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (pgbouncer_up{namespace=~"nx-(persistent|broker|search)"})), "metric", "pgbouncer_up", "", "") or label_replace((absent(redis_up{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(redis_up{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (redis_up{namespace=~"nx-(persistent|broker|search)"})), "metric", "redis_up", "", "") or label_replace((absent(kafka_brokers{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(kafka_brokers{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (kafka_brokers{namespace=~"nx-(persistent|broker|search)"})), "metric", "kafka_brokers", "", "") or label_replace((absent(probe_success{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(probe_success{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (probe_success{namespace=~"nx-(persistent|broker|search)"})), "metric", "probe_success", "", "") or label_replace((absent(bana_search_problems{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(bana_search_problems{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (bana_search_problems{namespace=~"nx-(persistent|broker|search)"})), "metric", "bana_search_problems", "", "") or label_replace((absent(kube_statefulset_replicas{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(kube_statefulset_replicas{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (kube_statefulset_replicas{namespace=~"nx-(persistent|broker|search)"})), "metric", "kube_statefulset_replicas", "", "")
+              expr: label_replace((absent(pg_up{namespace=~"nx-(persistent|broker|search)", standby=""}) or group by (cluster, prometheus) (last_over_time(pg_up{namespace=~"nx-(persistent|broker|search)", standby=""}[1d])) unless group by (cluster, prometheus) (pg_up{namespace=~"nx-(persistent|broker|search)", standby=""})), "metric", "pg_up", "", "") or label_replace((absent(pg_up{namespace=~"nx-(persistent|broker|search)", standby="true"}) or group by (cluster, prometheus) (last_over_time(pg_up{namespace=~"nx-(persistent|broker|search)", standby="true"}[1d])) unless group by (cluster, prometheus) (pg_up{namespace=~"nx-(persistent|broker|search)", standby="true"})), "metric", "pg_up of the replica", "", "") or label_replace((absent(pgbouncer_up{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(pgbouncer_up{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (pgbouncer_up{namespace=~"nx-(persistent|broker|search)"})), "metric", "pgbouncer_up", "", "") or label_replace((absent(redis_up{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(redis_up{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (redis_up{namespace=~"nx-(persistent|broker|search)"})), "metric", "redis_up", "", "") or label_replace((absent(kafka_brokers{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(kafka_brokers{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (kafka_brokers{namespace=~"nx-(persistent|broker|search)"})), "metric", "kafka_brokers", "", "") or label_replace((absent(probe_success{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(probe_success{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (probe_success{namespace=~"nx-(persistent|broker|search)"})), "metric", "probe_success", "", "") or label_replace((absent(bana_search_problems{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(bana_search_problems{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (bana_search_problems{namespace=~"nx-(persistent|broker|search)"})), "metric", "bana_search_problems", "", "") or label_replace((absent(kube_statefulset_replicas{namespace=~"nx-(persistent|broker|search)"}) or group by (cluster, prometheus) (last_over_time(kube_statefulset_replicas{namespace=~"nx-(persistent|broker|search)"}[1d])) unless group by (cluster, prometheus) (kube_statefulset_replicas{namespace=~"nx-(persistent|broker|search)"})), "metric", "kube_statefulset_replicas", "", "")
               for: 10m
               labels:
                 severity: warning
@@ -245,7 +299,7 @@ ConfigMap nx-internal/nx-dashboard-kafka (not in staging):
 ConfigMap nx-internal/nx-dashboard-overview (not in staging):
   apiVersion: v1
   data:
-    overview.json: components/layer/monitoring/dashboards/overview.json 9da04621aecf
+    overview.json: components/layer/monitoring/dashboards/overview.json 1b5d5982ba39
   kind: ConfigMap
   metadata:
     annotations:
@@ -259,7 +313,7 @@ ConfigMap nx-internal/nx-dashboard-overview (not in staging):
 ConfigMap nx-internal/nx-dashboard-postgresql (not in staging):
   apiVersion: v1
   data:
-    postgresql.json: components/layer/monitoring/dashboards/postgresql.json dee0763ea663
+    postgresql.json: components/layer/monitoring/dashboards/postgresql.json c9847b39195d
   kind: ConfigMap
   metadata:
     annotations:
@@ -390,6 +444,29 @@ Service nx-persistent/nx-postgresql-exporter-metrics (not in staging):
     publishNotReadyAddresses: true
     selector:
       app.kubernetes.io/name: nx-postgresql-exporter
+Service nx-persistent/nx-postgresql-standby-exporter-metrics (not in staging):
+  apiVersion: v1
+  kind: Service
+  metadata:
+    annotations:
+      prometheus.io/port: "9187"
+      prometheus.io/scrape: "true"
+      pulumi.com/skipAwait: "true"
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-standby-exporter-metrics
+    namespace: nx-persistent
+  spec:
+    clusterIP: None
+    ports:
+      - name: metrics
+        port: 9187
+        protocol: TCP
+        targetPort: 9187
+    publishNotReadyAddresses: true
+    selector:
+      app.kubernetes.io/name: nx-postgresql-standby-exporter
 Service nx-search/nx-search-worker-metrics (not in staging):
   apiVersion: v1
   kind: Service

@@ -59,6 +59,9 @@ NetworkPolicy nx-persistent/allow-exporter-to-pgbouncer (not in staging):
 NetworkPolicy nx-persistent/allow-exporter-to-primary (not in staging):
   - Egress of app.kubernetes.io/name=nx-postgresql-exporter
   - to app.kubernetes.io/component=primary,app.kubernetes.io/name=postgresql in nx-persistent on TCP 5432
+NetworkPolicy nx-persistent/allow-exporter-to-replica (not in staging):
+  - Egress of app.kubernetes.io/name=nx-postgresql-standby-exporter
+  - to app.kubernetes.io/component=replica,app.kubernetes.io/name=postgresql in nx-persistent on TCP 5432
 NetworkPolicy nx-persistent/allow-from-exporter (not in staging):
   - Ingress of app.kubernetes.io/component=primary,app.kubernetes.io/name=postgresql
   - from app.kubernetes.io/name=nx-postgresql-exporter in nx-persistent on TCP 5432
@@ -83,6 +86,9 @@ NetworkPolicy nx-persistent/allow-postgresql-exporter-from-prometheus (not in st
 NetworkPolicy nx-persistent/allow-postgresql-from-clients (not in staging):
   - Ingress of app.kubernetes.io/name=pgbouncer
   - from app.kubernetes.io/name=reports in analytics on TCP 6432
+NetworkPolicy nx-persistent/allow-postgresql-standby-exporter-from-prometheus (not in staging):
+  - Ingress of app.kubernetes.io/name=nx-postgresql-standby-exporter
+  - from all pods in monitoring on TCP 9187
 NetworkPolicy nx-persistent/allow-primary-from-search-workers (not in staging):
   - Ingress of app.kubernetes.io/component=primary,app.kubernetes.io/name=postgresql
   - from app.kubernetes.io/name=nx-postgresql-search-init in nx-persistent on TCP 5432
@@ -90,6 +96,9 @@ NetworkPolicy nx-persistent/allow-primary-from-search-workers (not in staging):
 NetworkPolicy nx-persistent/allow-reconcile-to-primary (not in staging):
   - Egress of app.kubernetes.io/name=nx-postgresql-reconcile
   - to app.kubernetes.io/component=primary,app.kubernetes.io/name=postgresql in nx-persistent on TCP 5432
+NetworkPolicy nx-persistent/allow-replica-from-exporter (not in staging):
+  - Ingress of app.kubernetes.io/component=replica,app.kubernetes.io/name=postgresql
+  - from app.kubernetes.io/name=nx-postgresql-standby-exporter in nx-persistent on TCP 5432
 NetworkPolicy nx-persistent/allow-search-init-to-primary (not in staging):
   - Egress of app.kubernetes.io/name=nx-postgresql-search-init
   - to app.kubernetes.io/component=primary,app.kubernetes.io/name=postgresql in nx-persistent on TCP 5432

@@ -137,7 +137,45 @@ ConfigMap nx-persistent/nx-pgbouncer:
 ConfigMap nx-persistent/nx-postgresql-metrics (not in staging):
   apiVersion: v1
   data:
-    metrics.yaml: components/stores/postgresql/metrics.yaml 86615f5bf650
+    metrics.yaml: components/stores/postgresql/metrics.yaml efd671ec6113
+    replica.yaml: |
+      bana_lock:
+        query: >
+          select coalesce(extract(epoch from pg_catalog.now() - min(waitstart)),
+          0)::float8 as wait_seconds
+            from pg_catalog.pg_locks join pg_catalog.pg_stat_activity using (pid)
+           where not granted and backend_type = 'client backend'
+             and locktype not in ('advisory', 'virtualxid') and mode <> 'ShareUpdateExclusiveLock'
+        metrics:
+          - wait_seconds:
+              usage: GAUGE
+              description: Longest wait for a lock, without advisory locks and maintenance.
+      bana_old:
+        query: >
+          select count(*)::float8 as transactions
+            from pg_catalog.pg_stat_activity
+           where backend_type = 'client backend'
+             and pg_catalog.now() - xact_start >
+                 case when application_name in ('pg_dump', 'pg_restore') or usename = 'cdc_user' or wait_event = 'advisory'
+                        or pid in (select pid from pg_catalog.pg_stat_progress_vacuum union all select pid from pg_catalog.pg_stat_progress_create_index)
+                      then interval '12 hours' else interval '1 hour' end
+        metrics:
+          - transactions:
+              usage: GAUGE
+              description: Transactions that are older than an hour, or than twelve hours for
+                dumps, snapshots and maintenance.
+      bana_damaged:
+        query: >
+          select count(*)::float8 as databases
+            from pg_catalog.pg_stat_database as damaged
+            left join pg_catalog.pg_database as database on database.oid = damaged.datid and datallowconn
+            join pg_catalog.pg_stat_database as recorded on recorded.datname = coalesce(database.datname, 'postgres')
+           where damaged.checksum_last_failure > coalesce(recorded.stats_reset, '-infinity')
+        metrics:
+          - databases:
+              usage: GAUGE
+              description: Databases with a checksum failure for which no repair has been
+                recorded.
   kind: ConfigMap
   metadata:
     labels:
@@ -166,8 +204,8 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     other: components/stores/postgresql/statefulset/pg_hba-tls.conf 023b2a3bd72b
 Deployment nx-persistent/nx-pgbouncer:
   spec.template.metadata.annotations.checksum/files:
-    staging: baf05cea38a043b4ec9c2c0c8bc1e4518e4c9f893d36eca2d944a0ee4bf3e0d5
-    other: 56aaca69c7c6bc2029b9ebce6e01b22f058f5c05a3b02b9365e7a7fdcc5f648f
+    staging: 1a65c3b97ea43db0b098ccb7d22fee9f82fa59cf10fa335a13c746c3e6f75d7f
+    other: d6c0ddc209f0f947bfc6bcc7fee903f659a454362a2c84ebbeca52f35c8c0078
   spec.template.metadata.annotations.bana.data/tls-mode:
     other: offered
   spec.template.metadata.annotations.checksum/metrics:
@@ -336,7 +374,7 @@ Deployment nx-persistent/nx-postgresql-exporter (not in staging):
     template:
       metadata:
         annotations:
-          checksum/files: 86615f5bf65092c2774dfa9a4fc20a91db435c8cd3ca989c5167ad839d628f4e
+          checksum/files: e69589ad36d7a02955f4356b6d7403928ba7befd21a7fa427e48e995fc6840dc
           checksum/login: 795f13c794cf676227589409e0e552dc97a805eaac12ccc0198d39fc908508b9
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -418,6 +456,128 @@ Deployment nx-persistent/nx-postgresql-exporter (not in staging):
           - labelSelector:
               matchLabels:
                 app.kubernetes.io/name: nx-postgresql-exporter
+            maxSkew: 1
+            topologyKey: kubernetes.io/hostname
+            whenUnsatisfiable: ScheduleAnyway
+        volumes:
+          - configMap:
+              name: nx-postgresql-metrics
+            name: files-0
+Deployment nx-persistent/nx-postgresql-standby-exporter (not in staging):
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata:
+    annotations:
+      pulumi.com/waitFor: |-
+        jsonpath=the end of the rollout
+        {[?@=='Deployment'&&search($.metadata.annotations['pulumi.com/waitFor'],'rollout')&&($.status.observedGeneration==$.metadata.generation&&$.status.replicas==$.spec.replicas&&$.status.updatedReplicas==$.spec.replicas&&$.status.readyReplicas==$.spec.replicas||$.spec.replicas==0||$.metadata.labels['bana.data/given-up']=='true'),'apiVersion']}=Deployment
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/name: nx-postgresql-standby-exporter
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-postgresql-standby-exporter
+    namespace: nx-persistent
+  spec:
+    replicas: 1
+    selector:
+      matchLabels:
+        app.kubernetes.io/name: nx-postgresql-standby-exporter
+    template:
+      metadata:
+        annotations:
+          checksum/files: e69589ad36d7a02955f4356b6d7403928ba7befd21a7fa427e48e995fc6840dc
+          checksum/login: 795f13c794cf676227589409e0e552dc97a805eaac12ccc0198d39fc908508b9
+        labels:
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: nx-postgresql-standby-exporter
+          app.kubernetes.io/part-of: bana-data-layer
+      spec:
+        automountServiceAccountToken: false
+        containers:
+          - args:
+              - --extend.query-path=/queries/replica.yaml
+              - --no-collector.stat_user_tables
+              - --no-collector.statio_user_tables
+              - --disable-default-metrics
+              - --disable-settings-metrics
+              - --constantLabels=standby=true
+              - --no-collector.database
+              - --no-collector.locks
+              - --no-collector.replication
+              - --no-collector.replication_slot
+              - --no-collector.roles
+              - --no-collector.stat_bgwriter
+              - --no-collector.stat_database
+              - --no-collector.wal
+            env:
+              - name: DATA_SOURCE_USER
+                valueFrom:
+                  secretKeyRef:
+                    key: username
+                    name: nx-postgresql-metrics-secret
+              - name: DATA_SOURCE_PASS
+                valueFrom:
+                  secretKeyRef:
+                    key: password
+                    name: nx-postgresql-metrics-secret
+              - name: DATA_SOURCE_URI
+                value: nx-postgresql-replica.nx-persistent.svc.cluster.local:5432/nx_seller_core?sslmode=disable&search_path=pg_catalog
+            image: quay.io/prometheuscommunity/postgres-exporter:v0.17.1
+            livenessProbe:
+              failureThreshold: 6
+              tcpSocket:
+                port: metrics
+            name: exporter
+            ports:
+              - containerPort: 9187
+                name: metrics
+                protocol: TCP
+            readinessProbe:
+              tcpSocket:
+                port: metrics
+            resources:
+              limits:
+                cpu: 500m
+                memory: 128Mi
+              requests:
+                cpu: 10m
+                memory: 32Mi
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                  - ALL
+              readOnlyRootFilesystem: true
+            startupProbe:
+              failureThreshold: 120
+              periodSeconds: 1
+              tcpSocket:
+                port: metrics
+            terminationMessagePolicy: FallbackToLogsOnError
+            volumeMounts:
+              - mountPath: /queries
+                name: files-0
+                readOnly: true
+        dnsConfig:
+          options:
+            - name: ndots
+              value: "4"
+        enableServiceLinks: false
+        nodeSelector:
+          node.kubernetes.io/pool: default
+        securityContext:
+          fsGroup: 65534
+          fsGroupChangePolicy: OnRootMismatch
+          runAsGroup: 65534
+          runAsNonRoot: true
+          runAsUser: 65534
+          seccompProfile:
+            type: RuntimeDefault
+        terminationGracePeriodSeconds: 5
+        topologySpreadConstraints:
+          - labelSelector:
+              matchLabels:
+                app.kubernetes.io/name: nx-postgresql-standby-exporter
             maxSkew: 1
             topologyKey: kubernetes.io/hostname
             whenUnsatisfiable: ScheduleAnyway
@@ -547,8 +707,8 @@ Secret nx-persistent/nx-postgresql-metrics-secret (not in staging):
   type: Opaque
 StatefulSet nx-persistent/nx-postgresql-primary:
   spec.template.metadata.annotations.checksum/files:
-    staging: 9eb3bf001fc727075926a36c7121f287c46028cc2972eb8e80743e213a0ede14
-    other: ef39f27ce764f7e6215dbbabdd1e12c68943fa74713b440b46518dc832292fa3
+    staging: 387b1dc837ab9ae90be42e9b7267328b76efb207ff305d5532f4502fa37073c4
+    other: 632713f36e0ad8059cfb2d9babcb646b8f57af727bfec35a61a8c5629857bb02
   spec.template.metadata.annotations.bana.data/tls-mode:
     other: offered
   spec.template.metadata.annotations.checksum/tls:

@@ -146,8 +146,8 @@ ConfigMap nx-persistent/nx-pgbouncer:
       server_tls_ca_file = /tls/ca.crt
 Deployment nx-persistent/nx-pgbouncer:
   spec.template.metadata.annotations.checksum/files:
-    staging-offered: 56aaca69c7c6bc2029b9ebce6e01b22f058f5c05a3b02b9365e7a7fdcc5f648f
-    other: 8c3416705ad5341858bce159bfbabc9fad94a60d5a84b8c8f7bf64495e8a833a
+    staging-offered: d6c0ddc209f0f947bfc6bcc7fee903f659a454362a2c84ebbeca52f35c8c0078
+    other: 55ccffaedcc49f703be47dbe7af2afbe7fdef936d3590babaf3195bbf72b0c2f
   spec.template.metadata.annotations.bana.data/tls-mode:
     staging-offered: offered
     other: required
@@ -185,6 +185,20 @@ Deployment nx-persistent/nx-postgresql-exporter:
   spec.template.spec.containers[exporter].env[DATA_SOURCE_URI].value:
     staging-offered: nx-postgresql-primary.nx-persistent.svc.cluster.local:5432/nx_seller_core?sslmode=disable&search_path=pg_catalog
     other: nx-postgresql-primary.nx-persistent.svc.cluster.local:5432/nx_seller_core?sslmode=verify-full&sslrootcert=/tls/ca.crt&search_path=pg_catalog
+  spec.template.spec.containers[exporter].volumeMounts[tls]:
+    other:
+      mountPath: /tls
+      name: tls
+      readOnly: true
+  spec.template.spec.volumes[tls]:
+    other:
+      configMap:
+        name: nx-tls-ca
+      name: tls
+Deployment nx-persistent/nx-postgresql-standby-exporter:
+  spec.template.spec.containers[exporter].env[DATA_SOURCE_URI].value:
+    staging-offered: nx-postgresql-replica.nx-persistent.svc.cluster.local:5432/nx_seller_core?sslmode=disable&search_path=pg_catalog
+    other: nx-postgresql-replica.nx-persistent.svc.cluster.local:5432/nx_seller_core?sslmode=verify-full&sslrootcert=/tls/ca.crt&search_path=pg_catalog
   spec.template.spec.containers[exporter].volumeMounts[tls]:
     other:
       mountPath: /tls

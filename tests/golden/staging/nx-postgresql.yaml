@@ -1,7 +1,7 @@
 ConfigMap nx-persistent/nx-pgbouncer:
   apiVersion: v1
   data:
-    check.sh: components/stores/postgresql/statefulset/pooler/check.sh 87fabfa1eebf
+    check.sh: components/stores/postgresql/statefulset/pooler/check.sh 6cb0b30bc523
     login.sh: components/stores/postgresql/statefulset/pooler/login.sh a6c19ad09e09
     logs-in.sh: components/stores/postgresql/statefulset/pooler/logs-in.sh c2fc707b3674
     pgbouncer.ini: |
@@ -84,20 +84,29 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     alive-replica.sh: components/stores/postgresql/statefulset/alive-replica.sh 1529f9181d92
     alive.sh: components/stores/postgresql/statefulset/alive.sh 8877485370d8
     bootstrap.sql: components/stores/postgresql/statefulset/bootstrap.sql ccb5eb347f5b
-    check.sh: components/stores/postgresql/statefulset/check.sh 509677d0c31b
+    check.sh: components/stores/postgresql/statefulset/check.sh 1dd8d838c668
     common.sh: components/stores/postgresql/statefulset/common.sh 7b59bff3a7e4
-    init-primary.sh: components/stores/postgresql/statefulset/init-primary.sh 8eb4d5c659e4
+    damaged-pages.sql: components/stores/postgresql/problems/damaged-pages.sql 4def8e68ed09
+    init-primary.sh: components/stores/postgresql/statefulset/init-primary.sh 4d4bb0a22fbb
     init-replica.sh: components/stores/postgresql/statefulset/init-replica.sh fbf8f7026ba2
+    late-replicas.sql: components/stores/postgresql/problems/late-replicas.sql 2b854e8f10e5
+    lock-queues.sql: components/stores/postgresql/problems/lock-queues.sql 0ac95ecffe9b
     lost-commits.sql: components/stores/postgresql/statefulset/lost-commits.sql 47b1793cadfb
+    old-transactions.sql: components/stores/postgresql/problems/old-transactions.sql 8b38747a03f4
     ownership.sql: components/stores/postgresql/ownership.sql abbcda0ba00d
     pg_hba.conf: components/stores/postgresql/statefulset/pg_hba.conf b62233d4fa9e
     prepare-replica.sh: components/stores/postgresql/statefulset/prepare-replica.sh 37c2045b33a7
-    primary-problems.sql: components/stores/postgresql/primary-problems.sql 04ec16568f2f
+    primary-problems.sql: components/stores/postgresql/problems/primary-problems.sql fe1059bb8bba
+    problems.sh: components/stores/postgresql/problems/problems.sh bf8be1afd565
     promote.sh: components/stores/postgresql/statefulset/promote.sh 7940a5844509
+    read-sequences.sql: components/stores/postgresql/problems/read-sequences.sql c583622c642f
+    sequences.sql: components/stores/postgresql/problems/sequences.sql 1f96528a34f7
+    session.sql: components/stores/postgresql/problems/session.sql 1714c2b8fc76
     standby.sh: components/stores/postgresql/statefulset/standby.sh 2ccf6aa2d67b
     start-primary.sh: components/stores/postgresql/statefulset/start-primary.sh 3114799fa148
     start-replica.sh: components/stores/postgresql/statefulset/start-replica.sh c0c83b8e8680
     stop.sh: components/stores/postgresql/statefulset/stop.sh 65d9bd731064
+    transaction-ids.sql: components/stores/postgresql/problems/transaction-ids.sql f71c818c2e64
     unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
   kind: ConfigMap
   metadata:
@@ -136,7 +145,7 @@ Deployment nx-persistent/nx-pgbouncer:
       metadata:
         annotations:
           checksum/app: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
-          checksum/files: baf05cea38a043b4ec9c2c0c8bc1e4518e4c9f893d36eca2d944a0ee4bf3e0d5
+          checksum/files: 1a65c3b97ea43db0b098ccb7d22fee9f82fa59cf10fa335a13c746c3e6f75d7f
           checksum/superuser: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -576,7 +585,7 @@ StatefulSet nx-persistent/nx-postgresql-primary:
     template:
       metadata:
         annotations:
-          checksum/files: 9eb3bf001fc727075926a36c7121f287c46028cc2972eb8e80743e213a0ede14
+          checksum/files: 387b1dc837ab9ae90be42e9b7267328b76efb207ff305d5532f4502fa37073c4
           checksum/nx-seller-operator: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
           checksum/postgres: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
           checksum/repl-user: 59982f57b0ac60b36b9231a5a714b71bf8c557660a70ade153e5d18b006e3ccf

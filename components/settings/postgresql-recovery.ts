@@ -2,7 +2,7 @@ import * as z from "zod";
 import { bare } from "./spellings.ts";
 
 /** The PostgreSQL cluster that every data layer begins with. */
-export const firstCluster = "nx-postgresql";
+const firstCluster = "nx-postgresql";
 
 /** Suffixes that Services of the data layer and of CloudNativePG have. */
 const reserved = ["primary", "replica", "rw", "ro", "r", "backup"];

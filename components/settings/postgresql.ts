@@ -16,7 +16,7 @@ export const serverNames = ["nx-postgresql-primary", "nx-postgresql-replica"] as
 export type ServerName = (typeof serverNames)[number];
 
 /** What can run PostgreSQL. */
-export const postgresqlImplementations = ["statefulset", "cloudnative-pg"] as const;
+const postgresqlImplementations = ["statefulset", "cloudnative-pg"] as const;
 
 export const postgresql = z
   .strictObject({

@@ -32,7 +32,7 @@ function readings(text: string, schema: z.core.$ZodType): readonly unknown[] {
 }
 
 /** What `pulumi config set --path` makes of an argument. */
-export const asStored = (text: string): unknown =>
+const asStored = (text: string): unknown =>
   /^(true|false|0|-?[1-9]\d*)$/.test(text) ? (JSON.parse(text) as unknown) : text;
 
 /**

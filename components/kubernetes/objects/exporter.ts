@@ -6,7 +6,7 @@ import { commonLabels } from "../../contract/names.ts";
 import { restrictedPod, type InitContainerArgs, type PodArgs } from "./pod.ts";
 
 /** Pods whose metrics Prometheus reads. */
-export type MetricsEndpoint = Endpoint & { readonly ports: { readonly metrics: number } };
+type MetricsEndpoint = Endpoint & { readonly ports: { readonly metrics: number } };
 
 /** What the settings say of all exporters. */
 export interface ExporterSettings {

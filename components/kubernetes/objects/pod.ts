@@ -10,7 +10,7 @@ type Volume = Omit<k8s.types.input.core.v1.Volume, "name">;
 type PodTemplateSpec = k8s.types.input.core.v1.PodTemplateSpec;
 
 /** Mount paths by volume name. */
-export type Mounts = Readonly<Record<string, string>>;
+type Mounts = Readonly<Record<string, string>>;
 
 /** Value of an environment variable: plain text, a key of a Secret, or a field of the pod such as `status.podIP`. */
 export type EnvironmentValue = string | { readonly secret: string; readonly key: string } | { readonly field: string };
@@ -28,7 +28,7 @@ export interface InitContainerArgs {
 }
 
 /** The main container of a long-running pod. */
-export interface ContainerArgs extends InitContainerArgs {
+interface ContainerArgs extends InitContainerArgs {
   readonly ports: Readonly<Record<string, number>>;
   readonly startupProbe: Probe;
   readonly readinessProbe: Probe;

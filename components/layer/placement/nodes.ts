@@ -3,7 +3,7 @@ import type { V1Node, V1Taint } from "@kubernetes/client-node";
 import { selects, type NodeSelection } from "../../kubernetes/client/node-selection.ts";
 
 export const hostnameLabel = "kubernetes.io/hostname";
-export const zoneLabel = "topology.kubernetes.io/zone";
+const zoneLabel = "topology.kubernetes.io/zone";
 
 /** With fewer nodes or zones, one of them always has half of a quorum. */
 export const fewestDomains = 3;

@@ -32,7 +32,7 @@ function isListed(config: ConnectorConfig, kind: "schema" | "table", name: strin
 }
 
 /** Whether the layer's connector has a table's events in the same topic. */
-export const staysCaptured = (
+const staysCaptured = (
   { schema, table, isPartition }: FormerTable,
   { capture }: Pick<DebeziumSettings, "capture">,
 ): boolean => !isPartition && captures(capture, `${schema}.${table.toLowerCase()}`);

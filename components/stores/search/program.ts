@@ -9,7 +9,7 @@ import { sha256 } from "../common/passwords/digest.ts";
 export const programFile = "worker.js.br";
 
 /** Bundles and compresses the sources in a checkout's `components/stores/search`. */
-export function bundle(folder: string): Buffer {
+function bundle(folder: string): Buffer {
   // Only stacks with search wait for it to load.
   const { buildSync } = createRequire(import.meta.url)("esbuild") as typeof Esbuild;
   const { outputFiles } = buildSync({

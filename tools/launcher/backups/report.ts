@@ -15,7 +15,7 @@ export interface BaseBackup {
 export const newestFirst = (a: BaseBackup, b: BaseBackup): number => ((a.started ?? "") < (b.started ?? "") ? 1 : -1);
 
 /** A period in which every moment can be recovered. */
-export interface Stretch {
+interface Stretch {
   readonly first: string;
   readonly last: string;
 }

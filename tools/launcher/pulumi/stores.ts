@@ -28,7 +28,7 @@ export const environmentFor = (target: Target): Promise<Environment> =>
   openEnvironment(target, clusterOf(target), reporterOf(target));
 
 /** @throws Error if the stack was never updated, or by a version without this output */
-export async function readConnections(environment: Environment): Promise<readonly Connection[]> {
+async function readConnections(environment: Environment): Promise<readonly Connection[]> {
   return parseConnections(await pulumi(environment, ["stack", "output", "stores", "--json"]), environment.target.stack);
 }
 
@@ -92,7 +92,7 @@ function parseConnections({ code, stdout, stderr }: Result, name: string): reado
 }
 
 /** Whether a value has the fields of connections that the launcher's commands use. */
-export function isConnections(value: unknown): value is readonly Connection[] {
+function isConnections(value: unknown): value is readonly Connection[] {
   const texts = ["name", "title", "host", "namespace", "service", "protocol"];
   return (
     Array.isArray(value) &&

@@ -39,7 +39,7 @@ export function startPack(call: Call, engineAddress: string): ChildProcess {
 }
 
 /** Node's arguments to start the pack, in the pack's directory. */
-export const packArguments = (directory: string, engineAddress: string): string[] => [
+const packArguments = (directory: string, engineAddress: string): string[] => [
   ...nodeOptions,
   packRunner(directory),
   engineAddress,

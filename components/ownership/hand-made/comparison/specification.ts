@@ -1,7 +1,7 @@
 /** The specification's servers, and the choices it leaves open that a takeover may drop. Anything else is refused. */
 
 /** A value that a setting can keep. */
-export interface Adjustable {
+interface Adjustable {
   readonly setting: string;
   /** Where the server has the specification's value, the settings may change it. */
   readonly specified?: string;

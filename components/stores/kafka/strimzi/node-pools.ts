@@ -21,7 +21,7 @@ interface Nodes {
 }
 
 /** `-Xms` and `-Xmx` of a JVM. */
-export const heapOf = (quantity: string) => {
+const heapOf = (quantity: string) => {
   const size = `${Math.floor((parseQuantity(quantity) ?? 0) / 2 ** 20)}m`;
   return { "-Xms": size, "-Xmx": size };
 };

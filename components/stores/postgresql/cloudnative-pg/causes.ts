@@ -89,7 +89,7 @@ const byAge = (a: PodStatus, b: PodStatus) =>
   timeOf(a.metadata.creationTimestamp) - timeOf(b.metadata.creationTimestamp);
 
 /** Why a pod does not run; undefined if it does, or has ended. */
-export function problemOf({ metadata, status }: PodStatus): string | undefined {
+function problemOf({ metadata, status }: PodStatus): string | undefined {
   const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   const waiting = containers.map(({ state }) => state?.waiting).find((state) => state?.message !== undefined);
   const unscheduled = status?.conditions?.find((each) => each.type === "PodScheduled" && each.status === "False");
@@ -107,7 +107,7 @@ interface LogLine {
 }
 
 /** The last error in a log of the operator's instance manager: PostgreSQL's own if there is one, which says more. */
-export function errorIn(log: string): string | undefined {
+function errorIn(log: string): string | undefined {
   const lines = log.split("\n").flatMap((line) => (line.startsWith("{") ? [parsed(line)] : []));
   const fatal = lines.findLast(({ record }) => record?.error_severity === "FATAL")?.record?.message;
   const failed = lines.findLast(({ error }) => error !== undefined)?.error;

@@ -14,7 +14,7 @@ const TIMEOUT_MS = 5 * 60 * 1000;
  * Whether the standby has a password that its primary does not know yet. The primary learns it when it restarts, and the standby
  * streams again only then.
  */
-export function hasNewLogin(before: Server, after: Server): boolean {
+function hasNewLogin(before: Server, after: Server): boolean {
   const [now, wanted] = [before, after].map(
     ({ spec }) => spec?.template?.metadata?.annotations?.[`checksum/${loginChecksum(roles.replication)}`],
   );

@@ -22,9 +22,7 @@ import { startWorkers } from "./workers.ts";
 export { missingArtifacts, missingCommands } from "./artifacts/artifacts.ts";
 export type { Extras } from "./artifacts/artifacts.ts";
 export { operatorFiles } from "./operators.ts";
-export { formatProblems, preflight } from "./preflight.ts";
-export type { Problem } from "./preflight.ts";
-export type { PhaseLog, Reporter } from "./report.ts";
+export { preflight } from "./preflight.ts";
 
 export interface ClusterOptions extends Extras {
   /** A name that {@link isClusterName} accepts. */

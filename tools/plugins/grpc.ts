@@ -5,7 +5,7 @@
 import type * as Grpc from "@grpc/grpc-js";
 import { createRequire } from "node:module";
 
-export const grpc = createRequire(import.meta.url)("@grpc/grpc-js") as typeof Grpc;
+const grpc = createRequire(import.meta.url)("@grpc/grpc-js") as typeof Grpc;
 
 /** A server without message size limits: a stack's state can have any size. */
 export const newServer = (): Grpc.Server =>

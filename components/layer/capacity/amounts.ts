@@ -8,7 +8,7 @@ export interface Amounts {
 
 export const none: Amounts = { cpu: 0, memory: 0 };
 
-export const resources = ["cpu", "memory"] as const;
+const resources = ["cpu", "memory"] as const;
 
 const each = (value: (resource: (typeof resources)[number]) => number): Amounts => ({
   // Binary numbers do not have all decimals of cores: sums of them would differ from what is written.

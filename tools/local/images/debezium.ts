@@ -14,7 +14,7 @@ interface Release extends Pick<Image, "reference" | "upstream"> {
 }
 
 /** Kafka Connect worker with the Debezium PostgreSQL connector. */
-export const connect = ({ reference, upstream, debezium: version, kafka, poms }: Release): Image => ({
+const connect = ({ reference, upstream, debezium: version, kafka, poms }: Release): Image => ({
   reference,
   upstream,
   filesystem: {

@@ -13,7 +13,7 @@ export interface Difference {
 }
 
 /** Lists the differences of an object that may be dropped. Unlike a change of its pods, an annotation restarts nothing. */
-export const acceptance = "bana.data/takeover-drops";
+const acceptance = "bana.data/takeover-drops";
 
 export const titleOf = ({ kind, metadata: { namespace, name } }: ObjectReference): string =>
   `${kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`;

@@ -3,7 +3,7 @@ import { findings, ids, namespace, policy, runRules, stackWithout, validStack, w
 import { resource } from "./support.ts";
 
 function other(type: string, namespace?: string) {
-  const spec = Object.entries(specsForAllPods).find(([engine]) => type.includes(engine))?.[1] ?? {};
+  const spec = Object.entries(specsForAllPods).find(([engine]) => type.includes(engine))?.[1] ?? { podSelector: {} };
   return resource(`kubernetes:${type}`, { metadata: { name: "other", namespace }, spec }, "other");
 }
 
@@ -46,6 +46,15 @@ describe("policies of other engines may allow or deny what a stack lacks", () =>
     "policy.networking.k8s.io/v1alpha2:ClusterNetworkPolicy",
   ])("%s: in all namespaces", (type) => {
     for (const stack of Object.values(missing)) expect(findings([...stack, other(type)])).toEqual([]);
+  });
+
+  test.each([
+    ["networking.k8s.aws/v1alpha1:ClusterNetworkPolicy", { subject: { namespaces: { matchLabels: { team: "far" } } } }],
+    ["example.org/v1:GlobalNetworkPolicy", { targets: ["far"] }],
+  ])("%s: not if its selector is for other pods or cannot be read", (type, spec) => {
+    const unrelated = resource(`kubernetes:${type}`, { metadata: { name: "other" }, spec }, "other");
+    for (const stack of Object.values(missing))
+      expect(findings([...stack, unrelated])).toHaveLength(findings(stack).length);
   });
 
   test("are also read in lists of their kind, and in a List", () => {

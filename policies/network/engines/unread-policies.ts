@@ -34,6 +34,8 @@ const readers = new Map<string, (spec: Value, reading: Reading) => readonly Reac
   ["crd.projectcalico.org", calicoReach],
   ["projectcalico.org", calicoReach],
   ["policy.networking.k8s.io", adminReach],
+  // Amazon's kind has the same fields as that of Kubernetes.
+  ["networking.k8s.aws/ClusterNetworkPolicy", adminReach],
 ]);
 
 const selectorFields = ["appliedTo", "endpointSelector", "namespaceSelector", "nodeSelector", "selector", "subject"];
@@ -50,7 +52,7 @@ export function readOtherPolicy(object: KubernetesObject, references: References
 }
 
 function reachOf(object: KubernetesObject, references: References): readonly Reach[] {
-  const read = readers.get(object.group);
+  const read = readers.get(`${object.group}/${object.kind}`) ?? readers.get(object.group);
   if (read === undefined) return reachOfOtherKind(object);
   // Calico does not enforce a staged policy.
   if (object.kind.startsWith("Staged")) return [];
@@ -74,8 +76,13 @@ function asUnreadable(reach: readonly Reach[], problem: string): readonly Reach[
 
 /** Any other kind may isolate a direction for which it has no rules, as a NetworkPolicy does. */
 function reachOfOtherKind({ kind, partial, value }: KubernetesObject): readonly Reach[] {
-  if (partial) return everywhere;
-  const spec = value.withNotes(new Notes()).get("spec");
+  const spec = value.asComplete().withNotes(new Notes()).get("spec");
+  if (spec.isUnknown) return everywhere;
+  // OpenShift's egress firewalls have no selector, because they apply to their whole namespace.
+  if (!spec.get("podSelector").isSet && !kind.startsWith("Egress")) {
+    const problem = partial ? "the stack has only a patch of it, without a selector" : "it has no spec.podSelector";
+    return asUnreadable(everywhere, problem);
+  }
   const selector = readSelector(spec.get("podSelector"));
   const pods: Matcher = (each) => each.isSelectedBy(selector);
   const isOnlyEgress = /^(Egress|FQDN)/.test(kind) && spec.get("egress").isSet && !spec.get("ingress").isSet;

@@ -70,7 +70,10 @@ export class LayerChecks {
     const transformations = [placementRules(placement), skipWaitForKafka(lostKafkaPods), ...course];
     const passed = Promise.all([this.#plan.passed, this.#ownership.checked]);
     // Each part waits itself: with given namespaces, it may depend on no object.
-    return (...parts) => ({ parent, providers: [provider], transformations, dependsOn: passed.then(() => parts) });
+    return (...parts) => {
+      const dependsOn = passed.then(() => parts);
+      return { parent, providers: [provider], transformations, dependsOn };
+    };
   }
 
   /** Declares the mark that names the state as the cluster's owner, and starts the checks. Call it after all parts are declared. */

@@ -23,10 +23,8 @@ ConfigMap nx-persistent/nx-postgresql-reconcile (not in staging):
     locks.sql: components/stores/common/locks.sql f2e0733c5413
     logins.sql: components/stores/postgresql/reconcile/logins.sql 51097836dbe7
     migrations.sql: components/stores/postgresql/reconcile/migrations.sql 3ee4f56f756a
-    read-sequences.sql: components/stores/postgresql/problems/read-sequences.sql c583622c642f
-    reconcile.sql: components/stores/postgresql/reconcile/reconcile.sql 90713544816a
+    reconcile.sql: components/stores/postgresql/reconcile/reconcile.sql c50c13438f9b
     rights.sql: components/stores/postgresql/reconcile/rights.sql cf1e05c7e8ff
-    sequence-use.sql: components/stores/postgresql/reconcile/sequence-use.sql c92aa3bf022a
     sql-job.sh: components/stores/common/sql-job.sh ccbfe052550c
     timeouts.sql: components/stores/postgresql/reconcile/timeouts.sql 01e5283977e0
     unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
@@ -148,7 +146,7 @@ Job nx-persistent/nx-postgresql-reconcile (not in staging):
       metadata:
         annotations:
           checksum/client-reports: 9b95e697494834fcb3c35c1c5a0f912a8bdd2b0971aeb5c7d62b94c0f5ceaffa
-          checksum/files: 2092a2a9d02b329622574028f9796143754b810ff52a3364eb794b1cdded9119
+          checksum/files: 2df2c5c7c88aa5f3f0659e9fde36a375523e1b787a5c8350db2e92b06ba46245
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

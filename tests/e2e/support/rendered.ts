@@ -36,6 +36,8 @@ export function renderedDifferences(yaml: string, state: ExportedState): string[
   const deployed = fieldsOf(declaredObjects(state).map(({ inputs }) => inputs as ManifestObject));
   return [...new Set([...rendered.keys(), ...deployed.keys()])].flatMap((field) => {
     if (!rendered.has(field)) return `${field} is only deployed`;
+    // To Kubernetes, an empty variable is the same as one without a value, and the state has it in that form.
+    if (/\.env\.\d+\.value$/.test(field) && rendered.get(field) === "" && !deployed.has(field)) return [];
     if (!deployed.has(field)) return `${field} is only rendered`;
     const value = rendered.get(field);
     const isGenerated = mayDiffer.some((each) => each.field.test(field) && each.rendered.test(String(value)));

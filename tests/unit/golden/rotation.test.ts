@@ -33,7 +33,8 @@ function workloadsBefore(resource: string): string[] {
   for (const each of found) {
     for (const next of [...(plan.dependencies.get(each) ?? []), plan.parents.get(each) ?? ""]) found.add(next);
   }
-  return [...found].slice(1).filter((each) => /:(StatefulSet|Deployment|Job) /.test(each));
+  // The trials come before every store's objects, so a failed trial stops the update before any password has changed.
+  return [...found].slice(1).filter((each) => /:(StatefulSet|Deployment|Job) /.test(each) && !each.endsWith("-trial"));
 }
 
 test.each([

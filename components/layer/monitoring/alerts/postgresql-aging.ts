@@ -1,5 +1,5 @@
 import type { Settings } from "../../../settings/index.ts";
-import { clusterCheck } from "../../../stores/postgresql/cloudnative-pg/cluster.ts";
+import { clusterCheck } from "../../../stores/postgresql/cloudnative-pg/endpoints.ts";
 import { postgresqlInUse } from "../signals.ts";
 import type { Alert } from "./alert.ts";
 

@@ -1,5 +1,4 @@
 import type { NodePool, PostgresqlSettings } from "../../../settings/index.ts";
-import { parseQuantity } from "../../../settings/quantity.ts";
 import { commonLabels, serviceHost } from "../../../contract/names.ts";
 import { database, roles } from "../names.ts";
 import { declaredParameters, lockLogging, sharedMemory, specified, vanishedClients, walLimits } from "../parameters.ts";
@@ -37,16 +36,6 @@ export interface ClusterArgs {
   /** How an update replaces the primary's pod. @default `switchover`, the shorter gap */
   readonly primaryUpdateMethod?: ClusterSpec["primaryUpdateMethod"];
 }
-
-/** Command in a server's container that prints what is wrong with the cluster. */
-export const clusterCheck = (settings: PostgresqlSettings) => [
-  "sh",
-  `${projected}/check.sh`,
-  String(settings.instances),
-  String(settings.synchronousReplicas),
-  String(settings.backup.maxWalAge),
-  String(parseQuantity(settings.storage)),
-];
 
 /** Where the custom metrics are. In a Secret, because the operator would add its own entry to a list of ConfigMaps. */
 export const metricQueries = { name: "nx-postgresql-metrics", key: "metrics.yaml" } as const;

@@ -1,7 +1,7 @@
 import type { PostgresqlSettings } from "../../../settings/index.ts";
 import { connectionTo, credentialFor, type Connection } from "../../../contract/connection.ts";
 import type { Credential } from "../../../contract/credential.ts";
-import { clusterCheck } from "./cluster.ts";
+import { clusterCheck } from "./endpoints.ts";
 import { namespace, port, services } from "./names.ts";
 import { poolerCheck } from "./pooler.ts";
 

@@ -1,5 +1,8 @@
 import type { Endpoint } from "../../../contract/endpoint.ts";
 import { drillName } from "../../../contract/names.ts";
+import type { PostgresqlSettings } from "../../../settings/index.ts";
+import { parseQuantity } from "../../../settings/quantity.ts";
+import { projected } from "./names.ts";
 
 const namespace = "nx-persistent";
 
@@ -80,3 +83,13 @@ export const watchdog = {
 } as const satisfies Endpoint;
 
 export { services } from "./names.ts";
+
+/** Command in a server's container that prints what is wrong with the cluster. */
+export const clusterCheck = (settings: PostgresqlSettings) => [
+  "sh",
+  `${projected}/check.sh`,
+  String(settings.instances),
+  String(settings.synchronousReplicas),
+  String(settings.backup.maxWalAge),
+  String(parseQuantity(settings.storage)),
+];

@@ -8,8 +8,8 @@ import { sha256 } from "../common/passwords/digest.ts";
 
 export const programFile = "worker.js.br";
 
-/** Bundles and compresses the sources in a checkout's `components/stores/search`. */
-function bundle(folder: string): Buffer {
+/** Bundles and compresses the sources in a checkout's `components/stores/search`. tools/package/prepare.mjs calls it too. */
+export function bundle(folder: string): Buffer {
   // Only stacks with search wait for it to load.
   const { buildSync } = createRequire(import.meta.url)("esbuild") as typeof Esbuild;
   const { outputFiles } = buildSync({

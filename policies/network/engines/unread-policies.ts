@@ -46,7 +46,7 @@ export function readOtherPolicy(object: KubernetesObject, references: References
   const shown = isClusterWide(object) && namespace !== undefined ? printable(`${kind} ${name}`) : title(object);
   return {
     title: shown,
-    question: `whether ${shown} allows or denies more connections${where}: the pack does not read this kind`,
+    question: `whether ${shown} allows or denies more connections${where}: the pack reads which pods it selects, but does not evaluate its rules`,
     reach: reachOf(object, references),
   };
 }

@@ -172,3 +172,11 @@ describe("stack production with a collection", () => {
     });
   });
 });
+
+// The script imports the compiled file, so neither the compiler nor a search for unused exports sees that it needs these.
+test("the script that packs the package finds what it imports from program.ts", async () => {
+  const script = readFileSync(path.resolve(import.meta.dirname, "../../../tools/package/prepare.mjs"), "utf8");
+  const [, names = "none"] = /const \{ (.+) \} = await import\(".*search\/program\.js"\)/.exec(script) ?? [];
+  const exported = Object.keys(await import("../../../components/stores/search/program.ts"));
+  expect(exported).toEqual(expect.arrayContaining(names.split(", ")));
+});

@@ -68,7 +68,10 @@ describe("production with TLS, clients, search and the operators' manifests", ()
       .map(({ name }) => `generated-${name}`);
     expect(passwords.length).toBeGreaterThan(8);
     const secrets = ["hunter2", "AKIA1", ...passwords].flatMap((text) => [text, btoa(text), sha256(text)]);
-    expect([...secrets, "-----BEGIN"].filter((text) => (result.stdout + result.stderr).includes(text))).toEqual([]);
+    const printed = result.stdout + result.stderr;
+    expect(secrets.filter((text) => printed.includes(text))).toEqual([]);
+    // The watchdog's script has a pattern for certificates, in which a dot follows this line instead of data.
+    expect(printed.match(/-----BEGIN(?! CERTIFICATE-----\.).*/g)).toBeNull();
   });
 
   test("has only Secrets whose data is not base64", () => {

@@ -15,7 +15,7 @@ import { volumeProblems } from "../status/log-volumes.ts";
 import { LostPods } from "../status/pods-on-lost-nodes.ts";
 import { nodeReport } from "../status/node-reports.ts";
 import type { EndpointSlice } from "../status/operator-reports.ts";
-import { isFine, isOfLayer, type Pod, podLines, podProblems, withoutRetried } from "../status/pod-lines.ts";
+import { isFine, isOfStore, type Pod, podLines, podProblems, withoutRetried } from "../status/pod-lines.ts";
 import { firingAlerts } from "../status/prometheus.ts";
 import { clusterChecks, driftChecks, endpointSlice, list, listIn } from "../status/cluster-checks.ts";
 import { fullVolumes } from "../status/full-volumes.ts";
@@ -144,7 +144,7 @@ async function podReport(target: Target, api: ClusterApi) {
   );
   const lines = podLines(current, events.items, keptJobs, (pod) => lost.has(pod));
   const problems = podProblems(current, keptJobs, kubectl);
-  const reachable = pods.items.filter((pod) => isOfLayer(pod) && !lost.has(pod));
+  const reachable = pods.items.filter((pod) => isOfStore(pod) && !lost.has(pod));
   return { ...joined([nodes, { lines, problems }, pods.unread, events.unread]), lost, reachable };
 }
 

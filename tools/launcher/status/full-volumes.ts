@@ -71,7 +71,7 @@ async function lackOfSpace(kubectl: Kubectl, api: ClusterApi, mount: Mount): Pro
 }
 
 /**
- * @param pods the layer's pods, without those on lost nodes
+ * @param pods the stores' pods, without those on lost nodes
  * @param hint how the user runs kubectl on this cluster
  */
 export async function fullVolumes(

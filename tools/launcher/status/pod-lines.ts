@@ -61,11 +61,12 @@ const supportingNamespaces: readonly string[] = [
   ...["kube-system", "local-path-storage", "object-store", "monitoring"],
 ];
 
-/** Operators replace some labels of the pods that they create, so the name also counts in the stores' namespaces. */
-export const isOfLayer = ({ metadata: { namespace, name, labels } }: Pod): boolean =>
-  isPartOfDataLayer(labels) ||
-  supportingNamespaces.includes(namespace) ||
-  (["nx-persistent", "nx-broker", "nx-search"].includes(namespace) && name.startsWith("nx-"));
+/** Operators replace some labels of the pods that they create, so a store's pod is known by its namespace and name. */
+export const isOfStore = ({ metadata: { namespace, name } }: Pod): boolean =>
+  ["nx-persistent", "nx-broker", "nx-search"].includes(namespace) && name.startsWith("nx-");
+
+const isOfLayer = (pod: Pod): boolean =>
+  isPartOfDataLayer(pod.metadata.labels) || supportingNamespaces.includes(pod.metadata.namespace) || isOfStore(pod);
 
 const nameOf = ({ metadata }: Pod) => `${metadata.namespace}/${metadata.name}`;
 

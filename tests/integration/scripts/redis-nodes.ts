@@ -1,7 +1,7 @@
 import { execFile, spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { declaration, durability, serverArguments } from "../../../components/stores/redis/pods.ts";
@@ -65,6 +65,9 @@ export class RedisNodes {
       "redis-cli",
       `PATH=\${PATH#*:}; case " $* " in *" -h "*) ;; *" -p $PORT "*) set -- -h "$HOST" "$@" ;; esac; exec redis-cli "$@"`,
     );
+    // In a pod, the restore has the loopback address to itself. Here, test files that run side by side need different ports.
+    const restore = path.join(this.#scripts, "restore.sh");
+    writeFileSync(restore, readFileSync(restore, "utf8").replace(/^own=7000$/m, `own=${String(7000 + network)}`));
   }
 
   /** Writes the files that follow the settings, as the kubelet does in running pods. */

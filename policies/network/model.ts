@@ -5,6 +5,7 @@ import type { Resource } from "../kubernetes/objects.ts";
 import { nameLabel, type Endpoint, type Namespace, type Workload } from "./endpoints.ts";
 import type { Pods } from "./engines/matcher.ts";
 import type { Effects, Lack, Unreadable } from "./engines/reach.ts";
+import type { UnreadPolicy } from "./engines/unread-policies.ts";
 import { unknownLabel, generatedValue, type LabelValue } from "./labels.ts";
 import {
   isAddress,
@@ -133,6 +134,11 @@ export class NetworkModel extends NetworkStack {
           each.direction === direction && each[effect] && typeof each.pods === "function" && each.pods(pods) !== "no",
       ),
     );
+  }
+
+  /** The policies of other engines that are in a namespace, followed by the cluster-wide ones. */
+  otherPoliciesIn({ name }: Namespace): readonly UnreadPolicy[] {
+    return inNamespace(this.unreadPolicies, name);
   }
 
   /** The policies of other engines that may supply what a namespace lacks, but whose selectors the pack cannot read. */

@@ -7,7 +7,7 @@ import { byCluster, clusterSubjectOf } from "../crossguard/stack-policy.ts";
 import { groupBy } from "../kubernetes/group-by.ts";
 import { isClusterScoped } from "../kubernetes/objects.ts";
 import { isClusterWide } from "../kubernetes/other-engines.ts";
-import { adviceOnUnreadable } from "./engines/advice.ts";
+import { adviceOnOtherEngines } from "./engines/advice.ts";
 import { NetworkModel } from "./model.ts";
 import { narrowingOf } from "./narrowing.ts";
 import type { NetworkSettings, RuleContext } from "./rule.ts";
@@ -82,7 +82,7 @@ function validate(model: NetworkModel, reporter: Reporter<NetworkSettings>, stac
         isWithin: narrowingOf(id),
         why,
         fix,
-        remarks: adviceOnUnreadable(model, id, { ...finding, subject, lacks }),
+        remarks: adviceOnOtherEngines(model, id, { ...finding, subject, lacks }),
         ...(level && { level }),
       });
     }

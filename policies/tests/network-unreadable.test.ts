@@ -79,6 +79,14 @@ test("no exemption is advised for a policy that could not have helped", () => {
   expect(remarksOn([...stackWithout("back-from-web"), forGroup])).toEqual([]);
 });
 
+test("a finding says why a readable policy does not count", () => {
+  const forOthers = remarksOn([...openShop, calico({ selector: "app == 'other'", types })]);
+  expect(forOthers).toContainEqual(containing("because it does not select every new pod of the namespace."));
+  expect(forOthers).toContainEqual(containing("because it does not select these pods."));
+  const oneWay = remarksOn([...openShop, calico({ selector: "all()", types: ["Ingress"] })]);
+  expect(oneWay).toContainEqual(containing("because it does not isolate pods for egress."));
+});
+
 test("the advice shows no secret", async () => {
   const added = [
     calico({ selector: secret("hunter2 ="), types }),

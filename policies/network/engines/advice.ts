@@ -5,8 +5,31 @@ import type { NetworkFinding } from "../rule.ts";
 
 const maxCauses = 3;
 
+/** Explains why the policies of other engines do not excuse a finding. */
+export function adviceOnOtherEngines(model: NetworkModel, control: string, finding: NetworkFinding): readonly string[] {
+  return [...adviceOnReadable(model, control, finding), ...adviceOnUnreadable(model, control, finding)];
+}
+
+/** Whoever wrote such a policy probably expects it to isolate the pods. */
+function adviceOnReadable(model: NetworkModel, control: string, { lacks = [] }: NetworkFinding): readonly string[] {
+  const missing = lacks.filter(({ effect }) => effect === "isolates");
+  const [first] = missing;
+  if (first === undefined) return [];
+  const open = missing.map(({ direction }) => direction);
+  const pods = control === "default-deny" ? "every new pod of the namespace" : "these pods";
+  return model
+    .otherPoliciesIn(first.namespace)
+    .slice(0, maxCauses)
+    .filter(({ reach }) => reach.every((each) => typeof each.pods === "function"))
+    .map(({ title, reach }) =>
+      reach.some(({ direction, isolates }) => isolates && open.includes(direction))
+        ? `${title} does not count, because it does not select ${pods}.`
+        : `${title} does not count, because it does not isolate pods for ${open.join(" or ")}.`,
+    );
+}
+
 /** Names the policies that might have excused a finding if the pack could read them, and the exemption to add. */
-export function adviceOnUnreadable(model: NetworkModel, control: string, finding: NetworkFinding): readonly string[] {
+function adviceOnUnreadable(model: NetworkModel, control: string, finding: NetworkFinding): readonly string[] {
   const { subject, lacks = [], values = [] } = finding;
   const unreadable = lacks.flatMap((lack) =>
     model.unreadablePolicies(lack).map((each) => ({ ...each, direction: lack.direction })),

@@ -40,7 +40,7 @@ test.each(["of-a-later-release", "constructor"])("the unknown code %s keeps its 
 test.each([
   ["the volume (20 GB) can fill before a slot reaches its limit", "warning", "volume-can-fill"],
   ["the rows of sale.orders are being sent", "in progress", "snapshot-unfinished"],
-  ["a signal has paused the snapshot", "failure", "snapshot-unfinished"],
+  ["a signal has paused the snapshot", "failure", "snapshot-paused"],
   ["notice: copies of sale.orders are out of date, because of a migration", "notice", "copies-outdated"],
 ])("a message of 0.7.0 gets today's level: %s", (line, severity, code) => {
   expect(problem(line)).toMatchObject({ severity, code });

@@ -46,12 +46,18 @@ export function imagesSection(objects: readonly Rendered[], settings: Settings):
   return section("Images to mirror:", [...new Set([...ofObjects, ...ofOperators])].sort());
 }
 
+/** A message without its first line, which describes the policy, and without the advice at its end. */
+const whatWasFound = (message: string): string => message.replace(/^.*\n|\n {2}(Control|Why|Fix): [^]*/g, "");
+
 export function verdictSection(findings: readonly Finding[], objects: number): string {
   const violations = findings.filter(({ isMandatory }) => isMandatory);
-  const others = findings.length - violations.length;
-  const counts = `${objects} objects (violations: ${violations.length}, advisories and exemptions: ${others}).`;
-  const verdict = `The policy pack ${violations.length === 0 ? "accepts" : "rejects"} the ${counts}`;
-  return [...violations.map(({ policy, message }) => section(`Violation of ${policy}:`, [message])), verdict].join(
-    "\n\n",
+  const others = findings.flatMap(({ isMandatory, policy, message }) =>
+    isMandatory ? [] : `${policy}: ${whatWasFound(message)}`,
   );
+  const counts = `${objects} objects (violations: ${violations.length}, advisories and exemptions: ${others.length}).`;
+  return [
+    ...(others.length === 0 ? [] : [section("Advisories and exemptions, which block nothing:", others)]),
+    ...violations.map(({ policy, message }) => section(`Violation of ${policy}:`, [message])),
+    `The policy pack ${violations.length === 0 ? "accepts" : "rejects"} the ${counts}`,
+  ].join("\n\n");
 }

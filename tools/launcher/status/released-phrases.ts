@@ -59,7 +59,7 @@ const released: readonly (Recognized & { readonly phrases: readonly string[] })[
     level: "in progress",
     phrases: ["are being sent", "has not read all captured tables"],
   },
-  { code: "snapshot-unfinished", phrases: ["a signal has paused"] },
+  { code: "snapshot-paused", phrases: ["a signal has paused"] },
   { code: "snapshot-failed", phrases: ["has failed ("] },
   { code: "copies-outdated", phrases: ["are out of date, because"] },
   { code: "values-not-carried", phrases: ["Debezium cannot carry"] },

@@ -54,6 +54,7 @@ describe("production with TLS, clients, search and the operators' manifests", ()
 
   test("has the objects that the stack's own program makes for an empty cluster", async () => {
     expect(result).toMatchObject(accepted);
+    expect(result.stderr).toMatch(/^ {2}service-account-token: Exempted .*nx-postgresql-watchdog mounts/m);
     expect(result.stdout).toMatch(/^# .* for review only\. Do not apply it\.\n/);
     expect(parseManifest(result.stdout)).toEqual(objectsOf((await plan()).resources).map(({ inputs }) => inputs));
   });

@@ -87,7 +87,7 @@ export const isImageProblem = (problem: PodProblem): problem is ContainerProblem
   "reason" in problem && imageReasons.includes(problem.reason);
 
 /** "pod nx-broker/nx-redis-2 cannot start: image redis:8 (container redis): ErrImagePull: ... not found" */
-export function problemLine(problem: PodProblem): string {
+export function podProblemLine(problem: PodProblem): string {
   if ("controller" in problem) return `${problem.controller} cannot create its pods: ${problem.message}`;
   if ("exit" in problem) return `pod ${problem.pod} is in CrashLoopBackOff: ${problem.exit}`;
   const { pod, container, image, reason, message } = problem;

@@ -1,7 +1,7 @@
 /** Why the pods of a Deployment, StatefulSet or Job do not start, where waiting will probably not help. Only reads. */
 import type { V1Deployment, V1Job, V1StatefulSet } from "@kubernetes/client-node";
 import type { ClusterApi, Sent } from "../client/api.ts";
-import { containerProblems, crashes, isImageProblem, problemLine } from "../client/container-problems.ts";
+import { containerProblems, crashes, isImageProblem, podProblemLine } from "../client/container-problems.ts";
 import type { PodStatus } from "../client/container-problems.ts";
 import { readRefusedPods } from "../client/refused-pods.ts";
 import { pollPods } from "./poll.ts";
@@ -22,7 +22,7 @@ export async function readObstacles(api: ClusterApi, workload: Workload, pods: r
   const newest = workload.status?.updateRevision ?? pods.toSorted(byAge).map(revisionOf).at(-1);
   const updated = pods.filter((pod) => revisionOf(pod) === newest);
   const problems = [...containerProblems(updated), ...crashes(updated)];
-  const obstacles = new Map(problems.map((problem) => [problem.pod, problemLine(problem)]));
+  const obstacles = new Map(problems.map((problem) => [problem.pod, podProblemLine(problem)]));
   const refusal = await readRefusal(api, workload);
   return refusal === undefined ? obstacles : obstacles.set("FailedCreate", `it cannot create its pods: ${refusal}`);
 }

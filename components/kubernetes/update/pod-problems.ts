@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi, ObjectReference } from "../client/api.ts";
-import { containerProblems, crashes, isImageProblem, problemLine } from "../client/container-problems.ts";
+import { containerProblems, crashes, isImageProblem, podProblemLine } from "../client/container-problems.ts";
 import type { PodProblem } from "../client/container-problems.ts";
 import { readRefusedPods } from "../client/refused-pods.ts";
 import { log } from "../../contract/messages.ts";
@@ -26,7 +26,7 @@ export function warnOfPodProblems(api: ClusterApi): pulumi.ResourceHook {
       known.add(`${namespace} ${key}`);
     };
     for (const problem of [...containerProblems(pods), ...crashes(pods), ...(await readRefusedPods(api, namespace))])
-      warnOnce(keyOf(problem), problemLine(problem));
+      warnOnce(keyOf(problem), podProblemLine(problem));
     for (const pod of pods) {
       const { name, creationTimestamp = "" } = pod.metadata;
       const pending = describePending(pod);
@@ -43,6 +43,6 @@ export function warnOfPodProblems(api: ClusterApi): pulumi.ResourceHook {
 
 /** Several pods with the same problem get one warning. */
 function keyOf(problem: PodProblem): string {
-  if ("controller" in problem) return problemLine(problem);
+  if ("controller" in problem) return podProblemLine(problem);
   return `${problem.container} ${"exit" in problem ? "" : problem.image} ${String(isImageProblem(problem))}`;
 }

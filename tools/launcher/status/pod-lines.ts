@@ -2,7 +2,7 @@
 import {
   containerProblems,
   exitReasons,
-  problemLine,
+  podProblemLine,
   type PodStatus,
 } from "../../../components/kubernetes/client/container-problems.ts";
 import {
@@ -50,7 +50,7 @@ export function podLines(
     const line = `pod      ${readiness(pod, keptJobs).padEnd(10)} ${namespace}/${name}`;
     const problems = isFine(pod, keptJobs)
       ? []
-      : [...currentWarnings(pod, events), ...containerProblems([pod]).map(problemLine), ...exitReasons(pod)];
+      : [...currentWarnings(pod, events), ...containerProblems([pod]).map(podProblemLine), ...exitReasons(pod)];
     return [line, ...[...killedForMemory(pod), ...problems].map((problem) => `         ${problem}`)];
   });
 }
@@ -75,7 +75,7 @@ function notReady(pods: readonly Pod[], kubectl: string, make: (details: readonl
   if (first === undefined) return [];
   const details = [
     pods.map(nameOf).join(", "),
-    ...firstFew(containerProblems(pods).map(problemLine)),
+    ...firstFew(containerProblems(pods).map(podProblemLine)),
     "The pods' rows above may say more. To see a pod's state and events:",
     { command: `${kubectl} describe pod --namespace ${first.namespace} ${first.name}` },
   ];

@@ -1,7 +1,7 @@
 import {
   containerProblems,
   isImageProblem,
-  problemLine,
+  podProblemLine,
   type PodStatus,
 } from "../../../kubernetes/client/container-problems.ts";
 import { bootstrapContainer } from "./names.ts";
@@ -22,5 +22,5 @@ export function unpulledServers(pods: readonly PodStatus[], declared: string | u
   const unpulled = pods.filter((pod) => declared !== undefined && pullErrors(pod).length > 0);
   const outdated = unpulled.filter((pod) => (requestedImage(pod) ?? declared) !== declared);
   const [problem] = unpulled.filter((pod) => !outdated.includes(pod)).flatMap(pullErrors);
-  return { outdated, problem: problem && problemLine(problem) };
+  return { outdated, problem: problem && podProblemLine(problem) };
 }

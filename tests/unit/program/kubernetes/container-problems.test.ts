@@ -2,7 +2,7 @@ import {
   containerProblems,
   crashes,
   exitReasons,
-  problemLine,
+  podProblemLine,
 } from "../../../../components/kubernetes/client/container-problems.ts";
 import { refusedPods } from "../../../../components/kubernetes/client/refused-pods.ts";
 import { settingOf } from "../../../../tools/launcher/pulumi/image-setting.ts";
@@ -17,7 +17,7 @@ const waiting = (reason: string, message: string) => ({
 
 test("an image that cannot be pulled is told with pod, container and the registry's answer", () => {
   const message = "rpc error: code = NotFound desc = failed to pull image: docker.io/library/nginx:nope: not found";
-  expect(containerProblems([waiting("ErrImagePull", message)]).map(problemLine)).toEqual([
+  expect(containerProblems([waiting("ErrImagePull", message)]).map(podProblemLine)).toEqual([
     "pod shop/web-2 cannot start: image nginx:nope (container web): " +
       "ErrImagePull: failed to pull image: docker.io/library/nginx:nope: not found",
   ]);
@@ -69,7 +69,7 @@ test("a container that has ended three times is told with its last words, or wit
     const state = { waiting: { reason: "CrashLoopBackOff" } };
     const containerStatuses = [{ name: "web", image: "web:1", restartCount, state, lastState: { terminated } }];
     return crashes([{ metadata: { namespace: "shop", name: "web-2" }, status: { containerStatuses } }]).map(
-      problemLine,
+      podProblemLine,
     );
   };
   expect(told(2, "Error")).toEqual([]);
@@ -92,7 +92,7 @@ describe("pods that cannot be created", () => {
   );
 
   test("are told with their controller and the API server's reason", () => {
-    expect(refusedPods([failure, failure], [event("a", "2026-01-31T00:00:01Z")]).map(problemLine)).toEqual([
+    expect(refusedPods([failure, failure], [event("a", "2026-01-31T00:00:01Z")]).map(podProblemLine)).toEqual([
       `StatefulSet shop/web cannot create its pods: ${reason}`,
     ]);
   });

@@ -2,39 +2,39 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
   apiVersion: v1
   data:
     blockers.sql: components/stores/common/blockers.sql fc7dcf6dff12
-    catalog.sql: components/stores/debezium/capture/catalog.sql 660d0d42c848
+    catalog.sql: components/stores/debezium/capture/in-statement/catalog.sql 660d0d42c848
     cdc.sql: components/stores/debezium/capture/cdc.sql 9ab860e3e408
-    connector-caches.sql: components/stores/debezium/capture/connector-caches.sql 562269ebf3cf
-    declaration.sql: components/stores/debezium/capture/declaration.sql 0c732253d99c
-    dispatcher.sql: components/stores/debezium/capture/dispatcher.sql cbeeecf0c6d1
-    existing-tables.sql: components/stores/debezium/capture/existing-tables.sql e26f0a2c9aaf
-    follow.sql: components/stores/debezium/capture/follow.sql a1c1c4238fb5
-    freshness.sql: components/stores/debezium/capture/freshness.sql f034462cef36
-    gaps.sql: components/stores/debezium/capture/gaps.sql 9551e7c28df4
-    heartbeat.sql: components/stores/debezium/capture/heartbeat.sql 9d123049c67b
-    known-tables.sql: components/stores/debezium/capture/known-tables.sql da6fe5f6b067
-    limits.sql: components/stores/debezium/capture/limits.sql 641957c63395
+    connector-caches.sql: components/stores/debezium/capture/after-commit/connector-caches.sql 562269ebf3cf
+    declaration.sql: components/stores/debezium/capture/in-statement/declaration.sql 0c732253d99c
+    dispatcher.sql: components/stores/debezium/capture/in-statement/dispatcher.sql cbeeecf0c6d1
+    existing-tables.sql: components/stores/debezium/capture/install/existing-tables.sql e26f0a2c9aaf
+    follow.sql: components/stores/debezium/capture/after-commit/follow.sql a1c1c4238fb5
+    freshness.sql: components/stores/debezium/capture/after-commit/freshness.sql f034462cef36
+    gaps.sql: components/stores/debezium/capture/after-commit/gaps.sql 9551e7c28df4
+    heartbeat.sql: components/stores/debezium/capture/after-commit/heartbeat.sql 9d123049c67b
+    known-tables.sql: components/stores/debezium/capture/after-commit/known-tables.sql da6fe5f6b067
+    limits.sql: components/stores/debezium/capture/status/limits.sql 641957c63395
     locks.sql: components/stores/common/locks.sql f2e0733c5413
-    lost-worker.sql: components/stores/debezium/capture/lost-worker.sql a93aaa40576f
-    messages.sql: components/stores/debezium/capture/messages.sql 4116e672edda
-    notices.sql: components/stores/debezium/capture/notices.sql d04df26bcd4a
-    obstacles.sql: components/stores/debezium/capture/obstacles.sql 0cf69154145d
-    problems.sql: components/stores/debezium/capture/problems.sql cc315c0856a8
-    publication.sql: components/stores/debezium/capture/publication.sql 6356f40621f9
-    read-rights.sql: components/stores/debezium/capture/read-rights.sql b838d211c007
-    replica-identity.sql: components/stores/debezium/capture/replica-identity.sql 1291d8771833
-    requests.sql: components/stores/debezium/capture/requests.sql c40a70865786
-    returned-schemas.sql: components/stores/debezium/capture/returned-schemas.sql ec1b2c2af32e
-    shape.sql: components/stores/debezium/capture/shape.sql eb639a6bf04a
-    signals.sql: components/stores/debezium/capture/signals.sql e04ba9b6fc0d
+    lost-worker.sql: components/stores/debezium/capture/after-commit/lost-worker.sql a93aaa40576f
+    messages.sql: components/stores/debezium/capture/status/messages.sql 4116e672edda
+    notices.sql: components/stores/debezium/capture/after-commit/notices.sql d04df26bcd4a
+    obstacles.sql: components/stores/debezium/capture/in-statement/obstacles.sql 0cf69154145d
+    problems.sql: components/stores/debezium/capture/status/problems.sql cc315c0856a8
+    publication.sql: components/stores/debezium/capture/install/publication.sql 6356f40621f9
+    read-rights.sql: components/stores/debezium/capture/in-statement/read-rights.sql b838d211c007
+    replica-identity.sql: components/stores/debezium/capture/in-statement/replica-identity.sql 1291d8771833
+    requests.sql: components/stores/debezium/capture/after-commit/requests.sql c40a70865786
+    returned-schemas.sql: components/stores/debezium/capture/in-statement/returned-schemas.sql ec1b2c2af32e
+    shape.sql: components/stores/debezium/capture/in-statement/shape.sql eb639a6bf04a
+    signals.sql: components/stores/debezium/capture/after-commit/signals.sql e04ba9b6fc0d
     sql-job.sh: components/stores/common/sql-job.sh ccbfe052550c
-    stale-slot.sql: components/stores/debezium/capture/stale-slot.sql 188d0c8e31c5
-    statement-text.sql: components/stores/debezium/capture/statement-text.sql d9a35f6f5665
-    topic-names.sql: components/stores/debezium/capture/topic-names.sql 7643a868702a
-    types.sql: components/stores/debezium/capture/types.sql 5f8dfe966481
+    stale-slot.sql: components/stores/debezium/capture/after-commit/stale-slot.sql 188d0c8e31c5
+    statement-text.sql: components/stores/debezium/capture/in-statement/statement-text.sql d9a35f6f5665
+    topic-names.sql: components/stores/debezium/capture/in-statement/topic-names.sql 7643a868702a
+    types.sql: components/stores/debezium/capture/in-statement/types.sql 5f8dfe966481
     unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
-    upgrade-state.sql: components/stores/debezium/capture/upgrade-state.sql aa52f462f758
-    upgrade-tables.sql: components/stores/debezium/capture/upgrade-tables.sql 055880069fb9
+    upgrade-state.sql: components/stores/debezium/capture/install/upgrade-state.sql aa52f462f758
+    upgrade-tables.sql: components/stores/debezium/capture/install/upgrade-tables.sql 055880069fb9
   kind: ConfigMap
   metadata:
     labels:

@@ -1,8 +1,9 @@
 /** What `npm run status` prints for the answers of a real database. */
 import { expect, test } from "@jest/globals";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { isProblemCode } from "../../../components/contract/problems/index.ts";
+import { captureFiles } from "../../../components/stores/debezium/capture/files.ts";
 import { databaseCheck } from "../../../components/stores/debezium/capture/pods.ts";
 import { problemFrom } from "../../../tools/launcher/status/messages.ts";
 import { summary } from "../../../tools/launcher/status/summary.ts";
@@ -97,8 +98,7 @@ test("a locked table does not hold up the check, and a locked journal is named b
 });
 
 test("every code in the SQL is declared", () => {
-  const folder = path.join(__dirname, "../../../components/stores/debezium/capture");
-  const sql = readdirSync(folder).map((file) => readFileSync(path.join(folder, file), "utf8"));
+  const sql = Object.values(captureFiles());
   const words = [
     ...sql.join("").matchAll(/(?:'(?:failure|in progress|notice)',|end,|then|else) '([a-z]+(?:-[a-z]+)+)'/g),
   ];

@@ -1,10 +1,11 @@
 /** A primary that cannot write still starts, and the runbook's commands cure it. The counters are really at their limits. */
 import { afterEach, beforeEach, describe, expect, test } from "@jest/globals";
-import { cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import pg from "pg";
 import { databaseCheck } from "../../../components/stores/debezium/capture/pods.ts";
 import { blocksOf } from "../../support/page.ts";
+import { mountCapture } from "../../support/servers/capture-files.ts";
 import { Pair, scripts, type Server } from "../../support/servers/server.ts";
 import { succeeded } from "./whole-database.ts";
 
@@ -138,14 +139,11 @@ describe("at the limit of transaction IDs", () => {
 });
 
 test("at the limit, the check of change data capture names the wraparound, and the dropped slot becomes a gap", async () => {
-  cpSync(path.resolve(import.meta.dirname, "../../../components/stores/debezium/capture"), scripts, {
-    recursive: true,
-  });
   const login = path.join(primary.environment["CREDENTIALS"] ?? "", "cdc");
   mkdirSync(login);
   for (const file of ["username", "password"]) writeFileSync(path.join(login, file), "cdc_user");
   const captured = ["CAPTURED_SCHEMAS=sale", "CAPTURED=sale", "PUBLICATION=nx_cdc", "SLOT=nx_debezium"];
-  succeeded(primary.job("cdc.sql", ...captured, "APP_USER=nx_seller_operator"));
+  succeeded(primary.job(mountCapture(), ...captured, "APP_USER=nx_seller_operator"));
   primary.sql("select debezium.beat(); update debezium.wal_position set at = at - interval '1 hour'");
   primary.sql("alter table sale.orders add note text");
   await primary.stop();

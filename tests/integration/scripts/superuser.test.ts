@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "nod
 import path from "node:path";
 import { databaseCheck } from "../../../components/stores/debezium/capture/pods.ts";
 import { detailsOf } from "../../../tools/launcher/status/messages.ts";
+import { mountCapture } from "../../support/servers/capture-files.ts";
 import { Pair, scripts, sharedFiles } from "../../support/servers/server.ts";
 
 const project = path.resolve(import.meta.dirname, "../../..");
@@ -51,7 +52,7 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     cpSync(path.join(project, folder), copy, { recursive: true });
     return copy;
   };
-  const capture = mounted("components/stores/debezium/capture");
+  const capture = mountCapture();
   const operated = mounted("components/stores/postgresql/cloudnative-pg");
   for (const file of sharedFiles) cpSync(path.join(scripts, file), path.join(operated, file));
   cpSync(path.join(import.meta.dirname, "traps.sql"), path.join(scripts, "traps.sql"));
@@ -83,7 +84,7 @@ describe("PostgreSQL, whose application's login is stolen,", () => {
     connected([`PGUSER=${user}`, `PGPASSWORD=${user}-first`], "psql", "-XAtqv", "ON_ERROR_STOP=1", ...options);
   const prepareCapture = () =>
     pair.primary.job(
-      path.join(capture, "cdc.sql"),
+      capture,
       ...["CAPTURED_SCHEMAS=public sale", "CAPTURED=public sale", "PUBLICATION=nx_cdc", "SLOT=nx_debezium"],
       `APP_USER=${application}`,
     );

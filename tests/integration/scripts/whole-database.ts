@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import pg from "pg";
 import { scramVerifier } from "../../../components/stores/postgresql/reconcile/verifier.ts";
+import { mountCapture } from "../../support/servers/capture-files.ts";
 import {
   Pair,
   scripts,
@@ -42,7 +43,7 @@ export class WholeDatabase {
       // A pipe that this process does not empty while it runs a command would stop the server.
       logging_collector: "on",
     }).flatMap(([name, value]) => ["-c", `${name}=${value}`]);
-    for (const folder of ["debezium/capture", "postgresql/reconcile", "search/database"])
+    for (const folder of ["postgresql/reconcile", "search/database"])
       cpSync(path.resolve(import.meta.dirname, "../../../components/stores", folder), path.join(scripts, folder), {
         recursive: true,
       });
@@ -52,7 +53,7 @@ export class WholeDatabase {
     primary.start("start-primary.sh", ...options);
     await primary.until(() => primary.sql("select 1") === "1");
     const captured = ["CAPTURED_SCHEMAS=public sale", "CAPTURED=public sale", "PUBLICATION=nx_cdc", "SLOT=nx_debezium"];
-    succeeded(primary.job("debezium/capture/cdc.sql", ...captured, `APP_USER=${application}`));
+    succeeded(primary.job(mountCapture(), ...captured, `APP_USER=${application}`));
     succeeded(await this.prepareSearch().result);
     succeeded(await this.reconcile().result);
   }

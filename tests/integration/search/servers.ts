@@ -7,6 +7,7 @@ import { search } from "../../../components/settings/search.ts";
 import { timezone } from "../../../components/stores/postgresql/parameters.ts";
 import { declarationsOf, readable } from "../../../components/stores/search/pods.ts";
 import type { Config, Declaration } from "../../../components/stores/search/worker/config.ts";
+import { mountCapture } from "../../support/servers/capture-files.ts";
 import { Pair, scripts, type CommandResult } from "../../support/servers/server.ts";
 
 const database = "nx_seller_core";
@@ -63,10 +64,8 @@ export class SearchDatabase {
   /** Runs the init Job of change data capture, of this checkout or of a released commit. */
   prepareCapture(schemas = "public sale", commit?: string, ...variables: readonly string[]): void {
     const captured = [`CAPTURED_SCHEMAS=${schemas}`, `CAPTURED=${schemas}`, "PUBLICATION=nx_cdc", "SLOT=nx_debezium"];
-    const folder = copyOf("debezium/capture", commit);
-    succeeded(
-      this.pair.primary.job(path.join(folder, "cdc.sql"), ...captured, `APP_USER=${application}`, ...variables),
-    );
+    const file = commit ? releasedCapture(commit) : mountCapture();
+    succeeded(this.pair.primary.job(file, ...captured, `APP_USER=${application}`, ...variables));
   }
 
   /** Runs the init Job of search. */
@@ -90,20 +89,20 @@ export class SearchDatabase {
   }
 }
 
-/** Up to 0.7.0, the stores' folders were directly in components/. */
-function archiveOf(folder: string, commit: string): Buffer {
+/** Unpacks the SQL of a release up to 0.7.0, which had all its files in one folder. Returns the file to run. */
+function releasedCapture(commit: string): string {
   const cwd = path.resolve(import.meta.dirname, "../../..");
-  const places = [`components/stores/${folder}`, `components/${folder}`];
-  const found = execFileSync("git", ["ls-tree", "--name-only", commit, ...places], { cwd, encoding: "utf8" }).trim();
-  return execFileSync("git", ["archive", `${commit}:${found}`], { cwd });
+  const folder = path.join(scripts, `capture-${commit}`);
+  mkdirSync(folder, { recursive: true });
+  const input = execFileSync("git", ["archive", `${commit}:components/debezium/capture`], { cwd });
+  execFileSync("tar", ["-xC", folder], { input });
+  return path.join(folder, "cdc.sql");
 }
 
-/** Copies a store's folder to where the server's user can read it. With a commit, it copies that commit's files. */
-function copyOf(folder: string, commit?: string): string {
-  const source = path.resolve(import.meta.dirname, "../../../components/stores", folder);
+/** Copies a store's folder to where the server's user can read it. */
+function copyOf(folder: string): string {
   const copy = path.join(scripts, path.basename(folder));
-  cpSync(source, copy, { recursive: true });
-  if (commit) execFileSync("tar", ["-xC", copy], { input: archiveOf(folder, commit) });
+  cpSync(path.resolve(import.meta.dirname, "../../../components/stores", folder), copy, { recursive: true });
   return copy;
 }
 

@@ -1,13 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
-import { readdirSync } from "node:fs";
 import type { PostgresqlStore } from "../../../contract/stores.ts";
-import { readFiles } from "../../../kubernetes/objects/config-files.ts";
 import { RoleSecret } from "../../common/passwords/role-secret.ts";
 import { capturedSchemas } from "../../../settings/debezium.ts";
 import { reservedTableNames } from "../../../settings/table-topics.ts";
 import type { StoreContext } from "../../common/context.ts";
 import { sqlJob } from "../../common/sql-job.ts";
 import { captureInit } from "./endpoint.ts";
+import { captureFiles } from "./files.ts";
 import { capture, debeziumVersion, job } from "./pods.ts";
 
 export interface ChangeDataCaptureArgs extends StoreContext {
@@ -38,15 +37,13 @@ export class ChangeDataCapture extends pulumi.ComponentResource {
       own,
     );
     const reserved = reservedTableNames(args.settings);
-    const included = readdirSync(import.meta.dirname).filter((file) => file.endsWith(".sql"));
-    const files = readFiles(import.meta.dirname, ["cdc.sql", ...included.sort()]);
     this.prepared = sqlJob(
       job,
       args,
       {
         endpoint: captureInit,
         container: "cdc-init",
-        files,
+        files: captureFiles(),
         secrets: { cdc: this.role.secretName },
         env: {
           CAPTURED_SCHEMAS: capturedSchemas(settings).join(" "),

@@ -1,4 +1,4 @@
-/** The cases of capture/connector-caches.sql. */
+/** The cases of capture/after-commit/connector-caches.sql. */
 import { expect, test } from "@jest/globals";
 import type { Capture } from "../capture.ts";
 

@@ -1,4 +1,4 @@
-/** Checks the lists in capture/types.sql against what the connector does. */
+/** Checks the lists in capture/in-statement/types.sql against what the connector does. */
 import { expect, test } from "@jest/globals";
 import { names, type Capture } from "../capture.ts";
 

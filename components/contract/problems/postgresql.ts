@@ -47,6 +47,7 @@ export const postgresqlProblems = {
     headline: "Sessions are waiting for a lock",
     link: "docs/on-call.md#queries-are-slow-or-hang",
     alert: "BanaPostgresqlLockQueue",
+    explainsOthers: true,
   },
   "old-transaction": {
     headline: "A transaction has been open for a long time",
@@ -57,6 +58,7 @@ export const postgresqlProblems = {
     headline: "PostgreSQL is running out of transaction IDs",
     link: "docs/on-call.md#transaction-ids-run-out",
     alert: "BanaPostgresqlWraparound",
+    explainsOthers: true,
   },
   "sequence-limit": {
     headline: "A sequence is running out of values",

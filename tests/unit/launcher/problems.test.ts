@@ -110,8 +110,12 @@ test("a running snapshot exits with 1, but the verdict asks for no action unless
   expect(summary([snapshot, broken])).toMatch(/NOT healthy: 1 failure, 1 in progress\.$/);
 });
 
-test("a cause is listed before its effects", () => {
-  const problems = [failure("pods-not-ready", ["effect"]), failure("volume-full", ["cause"])];
+test.each([
+  ["volume-full", "pods-not-ready"],
+  ["lock-queue", "pooler-not-serving"],
+  ["transaction-ids", "capture-delayed"],
+] as const)("the cause %s is listed before its effect %s", (cause, effect) => {
+  const problems = [failure(effect, ["effect"]), failure(cause, ["cause"])];
   expect(summary(problems)).toMatch(/cause.*effect/s);
 });
 

@@ -87,7 +87,7 @@ export function checkDebeziumVersion(_: ClusterApi, settings: Settings): Promise
   return Promise.resolve([
     refused(
       `images.debezium: ${images.debezium} cannot start on PostgreSQL ${major}. Fix it with: ` +
-        setCommand("images.debezium", "quay.io/debezium/connect:3.7.1.Final"),
+        setCommand("images.debezium", "quay.io/debezium/connect:3.8.0.Final"),
     ),
   ]);
 }

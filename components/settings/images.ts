@@ -32,7 +32,7 @@ export const images = z.strictObject({
     .default("typesense/typesense:27.1"),
   debezium: image()
     .describe(
-      "Debezium Connect. The specification pins 3.0.0, which can skip changes around a blocking snapshot and does not run on PostgreSQL 18; `production` sets `quay.io/debezium/connect:3.7.1.Final`",
+      "Debezium Connect. The specification pins 3.0.0, which can skip changes around a blocking snapshot and does not run on PostgreSQL 18; `production` sets `quay.io/debezium/connect:3.8.0.Final`",
     )
     .default("debezium/connect:3.0.0.Final"),
   node: image()

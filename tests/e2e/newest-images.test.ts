@@ -39,7 +39,7 @@ describe("a running layer", () => {
 
   test.each([
     ["kafka", "Kafka version: 4.3.", () => kubectl(["logs", "nx-kafka-0", "--namespace=nx-broker"])],
-    ["debezium", '"version":"3.7.', () => workerGet("/connector-plugins")],
+    ["debezium", '"version":"3.8.', () => workerGet("/connector-plugins")],
     ["redis", "redis_version:8.", () => redisCli(redisPod(0), "info", "server")],
   ] as const)("takes the newest %s, and loses no write or event", async (store, version, ask) => {
     await choose(store);

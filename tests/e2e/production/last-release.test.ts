@@ -9,7 +9,7 @@ import {
   cloudNativePgPostgresql,
   olderCloudNativePgPooler,
 } from "../../../tools/local/images/cloudnative-pg.ts";
-import { debezium, newerDebezium } from "../../../tools/local/images/debezium.ts";
+import { debezium, formerDebezium, newerDebezium } from "../../../tools/local/images/debezium.ts";
 import { tagImage } from "../../../tools/local/node/images.ts";
 import { pidOf } from "../../../tools/local/workers.ts";
 import { readSpec } from "../../../tools/local/node/spec.ts";
@@ -52,14 +52,15 @@ beforeAll(async () => {
   await configureWriters();
   await configure("postgresql.maxConnections", "150");
   await configure("clients.reports.postgresql.read[0]", "public");
-  await configure("images.debezium", debezium.reference);
+  const release = upgradeFrom("761942e8");
+  await configure("images.debezium", (release === "b6976ecb" ? formerDebezium : debezium).reference);
   await configure("images.cloudNativePgPooler", olderCloudNativePgPooler.reference);
   await unset("postgresql.backup.drill");
   // No scheduled base backup may take the place of the release's own.
   await configure("postgresql.backup.schedule", `0 0 ${(new Date().getUTCHours() + 12) % 24} * * *`);
   // Leaves room on the node for the recovered cluster.
   await configure("kafka.resources.requests.cpu", "40m");
-  await deployRelease(upgradeFrom("761942e8"));
+  await deployRelease(release);
   await configure("postgresql.backup.drill", "0 4 * * 0");
   await unset(setting);
   await configure("images.debezium", newerDebezium.reference);
@@ -78,7 +79,7 @@ test("one update brings it over, and a second preview shows no change", async ()
     expect(said).toContain("alter role NAME set search_path");
   });
   expect(await images()).toEqual([former, former, former]);
-  expect(await workerGet("/connector-plugins")).toContain('"version":"3.7.');
+  expect(await workerGet("/connector-plugins")).toContain('"version":"3.8.');
   expect(await planned()).toEqual([]);
   await eventually(() => launch(["status"]), { timeout: 240 });
 });

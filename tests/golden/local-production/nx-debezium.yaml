@@ -277,8 +277,8 @@ Deployment nx-search/nx-debezium:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m
   spec.template.spec.containers[debezium].image:
-    production: quay.io/debezium/connect:3.7.1.Final
-    other: local.bana/maven-debezium-connect:3.7.1
+    production: quay.io/debezium/connect:3.8.0.Final
+    other: local.bana/maven-debezium-connect:3.8.0
   spec.template.spec.containers[debezium].resources.limits.cpu:
     production: "1"
     other: "2"
@@ -303,8 +303,8 @@ Job nx-search/nx-debezium-init:
     production: df459b105a054d51c9692f627c43b8e2172ddbfb1e2a18d45758a30692339dac
     other: 299f16b4ecea284e415d3496810f361d04ebaac9161b1bdb62be9e05c3c8f591
   spec.template.spec.containers[register].image:
-    production: quay.io/debezium/connect:3.7.1.Final
-    other: local.bana/maven-debezium-connect:3.7.1
+    production: quay.io/debezium/connect:3.8.0.Final
+    other: local.bana/maven-debezium-connect:3.8.0
   spec.template.spec.nodeSelector:
     production:
       node.kubernetes.io/pool: default

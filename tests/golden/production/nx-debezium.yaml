@@ -169,18 +169,18 @@ Deployment nx-search/nx-debezium:
     other: 3b418fa577943cb799c55277ee7043f273f1591645b1f9817e2a00b52586580a
   spec.template.spec.containers[debezium].image:
     staging: debezium/connect:3.0.0.Final
-    other: quay.io/debezium/connect:3.7.1.Final
+    other: quay.io/debezium/connect:3.8.0.Final
 Job nx-persistent/nx-postgresql-cdc-init:
   spec.template.metadata.annotations.checksum/primary-server:
     staging: nx-postgresql-primary
     other: nx-postgresql
   spec.template.spec.containers[cdc-init].env[DEBEZIUM_VERSION].value:
     staging: "3.0"
-    other: "3.7"
+    other: "3.8"
 Job nx-search/nx-debezium-init:
   spec.template.spec.containers[register].image:
     staging: debezium/connect:3.0.0.Final
-    other: quay.io/debezium/connect:3.7.1.Final
+    other: quay.io/debezium/connect:3.8.0.Final
 PodDisruptionBudget nx-search/nx-debezium (not in staging):
   apiVersion: policy/v1
   kind: PodDisruptionBudget

@@ -1,6 +1,6 @@
 /** The values in change events, with the real connector. The tests of a version share one worker and one database. */
 import { afterAll, afterEach, beforeAll, describe } from "@jest/globals";
-import { debezium, newerDebezium } from "../../../tools/local/images/debezium.ts";
+import { debezium, formerDebezium, newerDebezium } from "../../../tools/local/images/debezium.ts";
 import { Capture } from "./capture.ts";
 import { testCaches } from "./suites/caches.ts";
 import { testHistories } from "./suites/histories.ts";
@@ -11,7 +11,8 @@ import { testTypes } from "./suites/types.ts";
 
 describe.each([
   ["3.0", debezium, 26200],
-  ["3.7", newerDebezium, 26210],
+  ["3.7", formerDebezium, 26210],
+  ["3.8", newerDebezium, 26220],
 ])("Debezium %s", (_, image, port) => {
   const capture = new Capture(image, port);
   beforeAll(() => capture.start(), 900_000);

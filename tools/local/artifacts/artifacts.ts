@@ -4,6 +4,7 @@ import path from "node:path";
 import { goCommands, monitoringCommands, operatorCommands } from "../images/commands.ts";
 import type { Image } from "../images/image.ts";
 import { kubernetesPrograms } from "../images/kubernetes.ts";
+import { formerDebezium } from "../images/debezium.ts";
 import { images, monitoringImages, operatorImages } from "../images/list.ts";
 import { newestOperatorImages, newestOperatorManifests } from "../images/newest-operators.ts";
 import { nodeFilesystem } from "../images/node.ts";
@@ -126,6 +127,7 @@ const imagesOf = ({ operators, monitoring, tests }: Extras): readonly Image[] =>
   ...(operators ? operatorImages : []),
   ...(monitoring ? monitoringImages : []),
   ...(tests ? [testClients] : []),
+  ...(tests && operators ? [formerDebezium] : []),
 ];
 
 interface Artifact {

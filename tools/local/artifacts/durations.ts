@@ -9,6 +9,7 @@ const measured: Readonly<Record<string, number>> = {
   "image-maven-kafka-4.1.1": 40,
   "image-maven-debezium-connect-3.0": 20,
   "image-maven-debezium-connect-3.7.1": 20,
+  "image-maven-debezium-connect-3.8.0": 20,
 };
 
 /** Estimate for other artifacts: a file system of a few Debian packages. */

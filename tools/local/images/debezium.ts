@@ -71,9 +71,18 @@ export const debezium = connect({
 
 /** Production's version, in stack `local-production`. */
 export const newerDebezium = connect({
+  reference: "local.bana/maven-debezium-connect:3.8.0",
+  upstream: "quay.io/debezium/connect:3.8.0.Final",
+  debezium: "3.8.0.Final",
+  kafka: "4.4.0",
+  poms: { worker: "debezium/newer/connect/pom.xml", plugin: "debezium/newer/plugin/pom.xml" },
+});
+
+/** Production's version in release 0.7.0, from which the tests upgrade. */
+export const formerDebezium = connect({
   reference: "local.bana/maven-debezium-connect:3.7.1",
   upstream: "quay.io/debezium/connect:3.7.1.Final",
   debezium: "3.7.1.Final",
   kafka: "4.3.2",
-  poms: { worker: "newest/kafka/pom.xml", plugin: "debezium/newer/plugin/pom.xml" },
+  poms: { worker: "newest/kafka/pom.xml", plugin: "debezium/former/plugin/pom.xml" },
 });

@@ -14,7 +14,7 @@ test("a cluster without operators builds nothing for them", () => {
     "Build image-go-cloudnative-pg-1.30.2",
     "Build image-go-plugin-barman-cloud-0.14.0",
     "Build image-go-versitygw-1.8.0",
-    "Build image-maven-debezium-connect-3.7.1",
+    "Build image-maven-debezium-connect-3.8.0",
     "Build image-pypi-barman-sidecar-0.14.0",
     "Build image-pypi-rclone-1.75.2",
     "Build operator-manifests",
@@ -30,6 +30,11 @@ test("a cluster without monitoring builds nothing for it", () => {
   );
   expect(added).toHaveLength(15);
   expect(added.filter((title) => !/exporter|prometheus|alertmanager|monitoring|kube-state/.test(title))).toEqual([]);
+});
+
+test("only tests build the Debezium of the last release", () => {
+  const title = "Build image-maven-debezium-connect-3.7.1";
+  expect(missingArtifacts(withoutCache, { operators: true, tests: true }).has(title)).toBe(true);
 });
 
 test("only tests build the image of their clients", () => {

@@ -45,7 +45,7 @@ export function testHistories(capture: Capture): void {
         // Debezium takes keys, defaults and types from the current catalog, so it matters how late it reads a change.
         const isBehind = round % 3 === 2;
         // Debezium 3.7 can stop at an unread change from before a new type, which obstacles.ts tests.
-        const retypes = capture.version === "3.0" ? "anywhere" : isBehind ? "never" : "first";
+        const retypes = capture.version !== "3.7" ? "anywhere" : isBehind ? "never" : "first";
         if (isBehind) await capture.connector.stop();
         for (let transaction = 0; transaction < transactionsPerRound; transaction++) {
           for (const history of histories) await capture.application.query(history.next(retypes));

@@ -57,14 +57,14 @@ const obstacles = [
   },
   {
     name: "a required array of bits",
-    stops: ["3.0", "3.7"],
+    stops: ["3.0", "3.7", "3.8"],
     first: created("n int"),
     last: `alter table ${table} add flags bit(3)[] not null default '{101}'`,
     fix: `alter table ${table} alter flags type text[], alter flags drop not null`,
   },
   {
     name: "a column that differs only by case",
-    stops: ["3.0", "3.7"],
+    stops: ["3.0", "3.7", "3.8"],
     first: created('"orderId" int'),
     last: `alter table ${table} add column if not exists orderId int`,
     fix: `alter table ${table} drop orderid`,

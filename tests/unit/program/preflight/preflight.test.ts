@@ -183,7 +183,7 @@ describe("the major version of PostgreSQL", () => {
       spec: { imageName, instances: 1, storage: { size: "1Gi" }, resources: {}, affinity: {} },
       status: { pgDataImageInfo: { majorVersion } },
     });
-  const debezium = "quay.io/debezium/connect:3.7.1.Final";
+  const debezium = "quay.io/debezium/connect:3.8.0.Final";
   const onServers = (image: string) => ({ images: { postgresql: image, debezium } });
   const onOperator = (image: string) => ({
     images: { cloudNativePgPostgresql: image, postgresql: "postgres:18-alpine", debezium },
@@ -226,7 +226,7 @@ describe("the major version of PostgreSQL", () => {
       const settings = { images: { postgresql: "postgres:18", ...(old && { debezium: old }) } };
       expect(await ofVersion(settings, [server("postgres:18")], server("postgres:18"))).toEqual(
         matching(
-          /^refused: images.debezium: .* cannot start on PostgreSQL 18.* set --path .*images.debezium .*:3.7.1.Final/,
+          /^refused: images.debezium: .* cannot start on PostgreSQL 18.* set --path .*images.debezium .*:3.8.0.Final/,
         ),
       );
     },

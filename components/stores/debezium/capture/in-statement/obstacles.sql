@@ -192,7 +192,7 @@ end $$;
 create or replace function debezium.check_new_type(table_id regclass) returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
-  if debezium.configured_version() < '{3,7}' is not true
+  if debezium.configured_version() <> '{3,7}' is not true
      and pg_stat_get_xact_tuples_inserted(table_id) + pg_stat_get_xact_tuples_updated(table_id) + pg_stat_get_xact_tuples_deleted(table_id) > 0
      and debezium.is_published(table_id) then
     raise warning 'change data capture can stop for all tables: Debezium 3.7 may parse the rows just written to % with a column''s new type.'

@@ -1,5 +1,5 @@
--- What Debezium does with each type. tests/integration/values checks these rules against Debezium 3.0 and 3.7.
--- A version is an array such as {3,0}. An unknown version, or one between those two, is assumed to have the faults of 3.0.
+-- What Debezium does with each type. tests/integration/values checks these rules against Debezium 3.0, 3.7 and 3.8.
+-- A version is an array such as {3,0}. An unknown version, or one between 3.0 and 3.7, is assumed to have the faults of 3.0.
 
 -- The version in the tag of `images.debezium`, or null if the tag has none.
 \set version ''
@@ -100,7 +100,7 @@ begin
     if own.typtype = 'b' then
       cause := format('Debezium cannot convert the type %s', format_type(type, modifier));
       fix := 'Use another type, such as text[] or jsonb';
-      is_certain := version in ('{3,0}', '{3,7}') is true;
+      is_certain := version in ('{3,0}', '{3,7}', '{3,8}') is true;
       return;
     end if;
   end if;

@@ -21,7 +21,7 @@ create or replace function debezium.problems_of_unread_migrations() returns seto
                 ' If the connector has failed with "Error while processing event", follow docs/change-data-capture.md, "Pass over one bad row"',
                 debezium.listed(array_agg(t.id::text)))
     from debezium.declared_table t, pg_replication_slots s join debezium.declaration d on s.slot_name = d.slot
-   where debezium.is_late() and debezium.known_version() >= '{3,7}' and not s.active
+   where debezium.is_late() and debezium.known_version() = '{3,7}' and not s.active
      and exists (select from pg_attribute where attrelid = t.id and attnum > 0 and age(xmin) between 0 and age(s.catalog_xmin))
      and (t.name in (select name from debezium.notice union select unnest(tables) from debezium.lost_slot)
           -- A table that was rewritten while it was empty has no notice.

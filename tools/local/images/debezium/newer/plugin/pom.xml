@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>local.bana</groupId>
   <artifactId>debezium-connector-postgres</artifactId>
-  <version>3.7.1.Final</version>
+  <version>3.8.0.Final</version>
   <packaging>pom</packaging>
   <dependencies>
     <dependency>

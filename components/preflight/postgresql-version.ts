@@ -78,16 +78,23 @@ export async function checkPostgresqlVersion(
 
 /**
  * With `hideUnprivilegedObjects`, which partitions need, the driver of Debezium 3.0 asks for a privilege that PostgreSQL 18 has removed:
- * https://github.com/pgjdbc/pgjdbc/issues/4127. A tag that tells no version passes.
+ * https://github.com/pgjdbc/pgjdbc/issues/4127. Debezium 3.7 parses old changes with the present types of their columns. A tag that tells
+ * no version passes.
  */
 export function checkDebeziumVersion(_: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
   const { images } = settings;
   const major = majorOf(images[serverImage(settings)]) ?? supported;
+  const upgrade = setCommand("images.debezium", "quay.io/debezium/connect:3.8.0.Final");
+  if (/:3\.7([.@-][^/]*)?$/.test(images.debezium)) {
+    return Promise.resolve([
+      warning(
+        `images.debezium: ${images.debezium} can stop capturing all tables when a migration writes to a table and then changes ` +
+          `its columns. Debezium 3.8 does not. Upgrade it: ${upgrade}`,
+      ),
+    ]);
+  }
   if (major < 18 || !/:3\.0(\.[^/]*|@.*)?$/.test(images.debezium)) return Promise.resolve([]);
   return Promise.resolve([
-    refused(
-      `images.debezium: ${images.debezium} cannot start on PostgreSQL ${major}. Fix it with: ` +
-        setCommand("images.debezium", "quay.io/debezium/connect:3.8.0.Final"),
-    ),
+    refused(`images.debezium: ${images.debezium} cannot start on PostgreSQL ${major}. Fix it with: ${upgrade}`),
   ]);
 }

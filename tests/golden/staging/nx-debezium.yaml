@@ -13,12 +13,12 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     gaps.sql: components/stores/debezium/capture/after-commit/gaps.sql 9551e7c28df4
     heartbeat.sql: components/stores/debezium/capture/after-commit/heartbeat.sql 9d123049c67b
     known-tables.sql: components/stores/debezium/capture/after-commit/known-tables.sql da6fe5f6b067
-    limits.sql: components/stores/debezium/capture/status/limits.sql 641957c63395
+    limits.sql: components/stores/debezium/capture/status/limits.sql 31828850e7e5
     locks.sql: components/stores/common/locks.sql f2e0733c5413
     lost-worker.sql: components/stores/debezium/capture/after-commit/lost-worker.sql a93aaa40576f
     messages.sql: components/stores/debezium/capture/status/messages.sql 4116e672edda
     notices.sql: components/stores/debezium/capture/after-commit/notices.sql d04df26bcd4a
-    obstacles.sql: components/stores/debezium/capture/in-statement/obstacles.sql 0cf69154145d
+    obstacles.sql: components/stores/debezium/capture/in-statement/obstacles.sql 0619058aaadf
     problems.sql: components/stores/debezium/capture/status/problems.sql cc315c0856a8
     publication.sql: components/stores/debezium/capture/install/publication.sql 6356f40621f9
     read-rights.sql: components/stores/debezium/capture/in-statement/read-rights.sql b838d211c007
@@ -31,7 +31,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     stale-slot.sql: components/stores/debezium/capture/after-commit/stale-slot.sql 188d0c8e31c5
     statement-text.sql: components/stores/debezium/capture/in-statement/statement-text.sql d9a35f6f5665
     topic-names.sql: components/stores/debezium/capture/in-statement/topic-names.sql 7643a868702a
-    types.sql: components/stores/debezium/capture/in-statement/types.sql 5f8dfe966481
+    types.sql: components/stores/debezium/capture/in-statement/types.sql 2101c285b347
     unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
     upgrade-state.sql: components/stores/debezium/capture/install/upgrade-state.sql aa52f462f758
     upgrade-tables.sql: components/stores/debezium/capture/install/upgrade-tables.sql 055880069fb9
@@ -390,7 +390,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: c28b8449773d364575744a1a762abf9f7aaca515a0993db44c6fe5c7b29bc682
+          checksum/files: 922fedff296c2665fef1d0c4bff4448374f144867ec4ce7b56549cfbf32fc261
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

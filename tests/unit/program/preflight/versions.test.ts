@@ -32,6 +32,40 @@ test.each([
   expect(found).toEqual(matching(...expected));
 });
 
+test.each([
+  ["quay.io/debezium/connect:3.7.1.Final", [/^warning.* can stop capturing .*connect:3\.8\.0\.Final`$/]],
+  ["mirror:5000/debezium/connect:3.7", [/^warning/]],
+  ["quay.io/debezium/connect:3.8.0.Final", []],
+  ["quay.io/debezium/connect:3.70.0.Final", []],
+])("images.debezium %s: %p", async (debezium, expected) => {
+  expect(await findings({ settings: { images: { debezium } } })).toEqual(matching(...expected));
+});
+
+test.each([
+  ["4.1.1", "4.2.0", 1],
+  ["4.2.0", "4.1.1", 1],
+  ["4.2.0", "4.2.0", 0],
+  ["4.1.1", "4.2.2", 0],
+  [undefined, "4.2.0", 0],
+])("Kafka from %s to %s gets %i warnings of stalled transactions", async (from, version, count) => {
+  const template = { spec: { containers: [{ image: `mirror:5000/apache/kafka:${from}` }] } };
+  const brokers = named("apps/v1", "StatefulSet", "nx-broker/nx-kafka", { spec: { template } });
+  const onStatefulSet = await findings({
+    has: from ? [brokers] : [],
+    settings: { images: { kafka: `apache/kafka:${version}` } },
+  });
+  const onStrimzi = await findings({
+    has: [...definitions, ...(from ? [kafka(from)] : [])],
+    plans: [kafka(version)],
+    settings: {
+      kafka: { implementation: "strimzi", strimzi: { version } },
+      operators: { strimzi: { mode: "existing" } },
+    },
+  });
+  for (const found of [onStatefulSet, onStrimzi])
+    expect(found.filter((text) => /^warning.*transactions.*change events .* pause/.test(text))).toHaveLength(count);
+});
+
 const patch = (number: number) => `ghcr.io/cloudnative-pg/postgresql:17.${number}-standard-trixie`;
 
 test.each([

@@ -22,8 +22,8 @@ test("the stack file has the settings of the documented upgrade, which the suite
 });
 
 test.each([
-  ["1.0.0", "4.1.1", "4.1-IV1", []],
-  ["1.0.1", "4.1.1", "4.1-IV1", []],
+  ["1.0.0", "4.1.1", "4.1-IV1", [/^warning.*transactions/]],
+  ["1.0.1", "4.1.1", "4.1-IV1", [/^warning.*transactions/]],
   ["1.2.0", "4.2.0", "4.1-IV1", []],
   ["1.2.0", "4.2.0", "4.2-IV1", [/^error.*cannot be decreased.*metadataVersion 4\.2-IV1/]],
 ])("the stack file on Strimzi %s with Kafka %s and metadata %s: %p", async (operator, running, metadata, expected) => {

@@ -3,38 +3,43 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
   data:
     blockers.sql: components/stores/common/blockers.sql fc7dcf6dff12
     catalog.sql: components/stores/debezium/capture/in-statement/catalog.sql 660d0d42c848
-    cdc.sql: components/stores/debezium/capture/cdc.sql 9ab860e3e408
+    cdc.sql: components/stores/debezium/capture/cdc.sql 072f9de7b064
     connector-caches.sql: components/stores/debezium/capture/after-commit/connector-caches.sql 562269ebf3cf
     declaration.sql: components/stores/debezium/capture/in-statement/declaration.sql 0c732253d99c
-    dispatcher.sql: components/stores/debezium/capture/in-statement/dispatcher.sql cbeeecf0c6d1
+    dispatcher.sql: components/stores/debezium/capture/in-statement/dispatcher.sql e48d81904049
     existing-tables.sql: components/stores/debezium/capture/install/existing-tables.sql e26f0a2c9aaf
-    follow.sql: components/stores/debezium/capture/after-commit/follow.sql a1c1c4238fb5
+    follow.sql: components/stores/debezium/capture/after-commit/follow.sql b7634590a564
     freshness.sql: components/stores/debezium/capture/after-commit/freshness.sql f034462cef36
     gaps.sql: components/stores/debezium/capture/after-commit/gaps.sql 9551e7c28df4
     heartbeat.sql: components/stores/debezium/capture/after-commit/heartbeat.sql 9d123049c67b
-    known-tables.sql: components/stores/debezium/capture/after-commit/known-tables.sql da6fe5f6b067
+    journal.sql: components/stores/debezium/capture/in-statement/journal.sql 495835906481
+    known-tables.sql: components/stores/debezium/capture/after-commit/known-tables.sql 2d0140d84673
     limits.sql: components/stores/debezium/capture/status/limits.sql 31828850e7e5
     locks.sql: components/stores/common/locks.sql f2e0733c5413
     lost-worker.sql: components/stores/debezium/capture/after-commit/lost-worker.sql a93aaa40576f
     messages.sql: components/stores/debezium/capture/status/messages.sql 4116e672edda
-    notices.sql: components/stores/debezium/capture/after-commit/notices.sql d04df26bcd4a
+    notices.sql: components/stores/debezium/capture/after-commit/notices.sql b10d80d504da
     obstacles.sql: components/stores/debezium/capture/in-statement/obstacles.sql 0619058aaadf
     problems.sql: components/stores/debezium/capture/status/problems.sql cc315c0856a8
     publication.sql: components/stores/debezium/capture/install/publication.sql 6356f40621f9
+    read-journal.sql: components/stores/debezium/capture/after-commit/read-journal.sql cedb1b20e5cb
     read-rights.sql: components/stores/debezium/capture/in-statement/read-rights.sql b838d211c007
-    replica-identity.sql: components/stores/debezium/capture/in-statement/replica-identity.sql 1291d8771833
-    requests.sql: components/stores/debezium/capture/after-commit/requests.sql c40a70865786
+    replica-identity.sql: components/stores/debezium/capture/in-statement/replica-identity.sql 1a590df3e9a1
+    reports.sql: components/stores/debezium/capture/status/reports.sql 8e391b2a9e36
+    requests.sql: components/stores/debezium/capture/after-commit/requests.sql db26477b0ddf
     returned-schemas.sql: components/stores/debezium/capture/in-statement/returned-schemas.sql ec1b2c2af32e
-    shape.sql: components/stores/debezium/capture/in-statement/shape.sql eb639a6bf04a
+    shape.sql: components/stores/debezium/capture/in-statement/shape.sql ead20782499f
     signals.sql: components/stores/debezium/capture/after-commit/signals.sql e04ba9b6fc0d
+    snapshots.sql: components/stores/debezium/capture/after-commit/snapshots.sql cbaea80b13ee
     sql-job.sh: components/stores/common/sql-job.sh ccbfe052550c
     stale-slot.sql: components/stores/debezium/capture/after-commit/stale-slot.sql 188d0c8e31c5
     statement-text.sql: components/stores/debezium/capture/in-statement/statement-text.sql d9a35f6f5665
     topic-names.sql: components/stores/debezium/capture/in-statement/topic-names.sql 7643a868702a
     types.sql: components/stores/debezium/capture/in-statement/types.sql 2101c285b347
     unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
+    upgrade-journal.sql: components/stores/debezium/capture/install/upgrade-journal.sql bb625122b06b
     upgrade-state.sql: components/stores/debezium/capture/install/upgrade-state.sql aa52f462f758
-    upgrade-tables.sql: components/stores/debezium/capture/install/upgrade-tables.sql 055880069fb9
+    upgrade-tables.sql: components/stores/debezium/capture/install/upgrade-tables.sql d101630cbc69
   kind: ConfigMap
   metadata:
     labels:
@@ -390,7 +395,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 922fedff296c2665fef1d0c4bff4448374f144867ec4ce7b56549cfbf32fc261
+          checksum/files: c1d19c98263d2578b7f72dad02e457ea55b4cd6106b049148872c8df524679e3
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

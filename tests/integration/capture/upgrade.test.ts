@@ -1,4 +1,4 @@
-/** A database that 0.6.0 has prepared keeps what it has stored. */
+/** A database that an earlier release has prepared keeps what it has stored. */
 import { expect, test } from "@jest/globals";
 import { readFileSync } from "node:fs";
 import { capturedDatabase } from "./database.ts";
@@ -53,6 +53,41 @@ test("an open gap, pending requests and identities survive the upgrade, and wron
   await superuser("delete from debezium.notice");
   database.prepareCapture();
   expect([await problems(), await notices()]).toEqual([[expect.stringContaining("are being sent")], []]);
+});
+
+test("the unread journal, the notices, the gaps and the requests of 0.7.0 survive the upgrade", async () => {
+  const current = await superuser(definitions);
+  await superuser("drop schema debezium cascade");
+  database.prepareCapture(undefined, "b6976ecb");
+  await superuser("select debezium.beat()");
+  await app("create type sale.kind as enum ('a')");
+  for (const name of ["noticed", "gapped", "sent", "shaped", "dropped", "rewritten", "moved", "untouched"])
+    await migrate(`create table sale.${name} (id int, kind sale.kind, n int, primary key (id, kind));
+                   insert into sale.${name} values (1, 'a', 1)`);
+  await migrate("alter table sale.noticed drop n; alter table sale.gapped rename id to code");
+  await superuser("select debezium.beat(); call debezium.send_tables('sale.sent'); select debezium.signal_next()");
+  await migrate(`alter table sale.shaped add note text default ''; alter table sale.moved rename to arrived;
+    drop table sale.dropped; create table sale.dropped (id int primary key);
+    alter table sale.rewritten alter n type int using n + 1`);
+  // This is what a statement leaves behind if its table was in use.
+  await superuser("insert into debezium.table_change (table_id, tries_left) values ('sale.untouched', 1)");
+  const before = await superuser(stored);
+  expect(before).toHaveLength(2);
+
+  database.prepareCapture();
+  expect(await superuser(definitions)).toEqual(current);
+  expect(await superuser(stored)).toEqual(expect.arrayContaining(before));
+  expect(await problems()).toEqual([
+    expect.stringMatching(/message keys .* \(sale.gapped\)/),
+    expect.stringMatching(/created again .* \(sale.dropped\)/),
+    expect.stringMatching(/^the existing rows of sale.arrived have/),
+    expect.stringContaining("rows of sale.sent are being sent"),
+  ]);
+  expect(await notices()).toEqual([
+    expect.stringMatching(/^copies of sale.noticed .* dropped/),
+    expect.stringMatching(/^copies of sale.rewritten .* rewritten/),
+    expect.stringMatching(/^copies of sale.shaped .* with a default/),
+  ]);
 });
 
 // docs/move-postgresql.md compares the checksums of these two dumps.

@@ -69,6 +69,11 @@ begin
   drop view pg_temp.wanted;
 end $$;
 
+create function pg_temp.lacks_column(table_name text, name name) returns boolean
+  language sql set search_path = pg_catalog, pg_temp as $$
+  select id is not null and not exists (select from pg_attribute where attrelid = id and attname = name) from to_regclass(table_name) id
+$$;
+
 -- The first transaction installs the code that runs inside the application's DDL statements. In an upgrade, this removes the former
 -- triggers, so that they no longer lock the tables that the second transaction changes.
 begin;
@@ -83,6 +88,8 @@ begin;
 \ir obstacles.sql
 \ir returned-schemas.sql
 \ir shape.sql
+\ir upgrade-journal.sql
+\ir journal.sql
 \ir dispatcher.sql
 revoke all on all routines in schema debezium from public;
 commit;
@@ -93,12 +100,15 @@ begin;
 \ir gaps.sql
 \ir heartbeat.sql
 \ir known-tables.sql
+\ir read-journal.sql
 \ir requests.sql
+\ir snapshots.sql
 \ir follow.sql
 \ir notices.sql
 \ir limits.sql
 \ir connector-caches.sql
 \ir lost-worker.sql
+\ir reports.sql
 \ir problems.sql
 \if :is_upgrade
   \ir upgrade-state.sql

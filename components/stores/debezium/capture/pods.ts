@@ -12,7 +12,7 @@ export const capture = {
   ...captureNames,
   connected: "select debezium.free_slot()",
   signals: "debezium.signal",
-  /** Empty tables that each snapshot reads first and last: see gaps.sql and follow.sql. */
+  /** Empty tables that each snapshot reads first and last: see gaps.sql and snapshots.sql. */
   firstTable: "debezium.snapshot_start",
   lastTable: "debezium.snapshot_end",
   firstQuery: "select * from debezium.snapshot_start where (select debezium.note_start())",

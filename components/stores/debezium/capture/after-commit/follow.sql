@@ -1,106 +1,68 @@
--- Starts the requested snapshots, and tracks each until it is complete. Debezium reports a failed snapshot only in its log, so the database
--- itself observes what Debezium reads:
---   * An incremental snapshot has read a table when a query for its next chunk has found no row.
---   * A blocking snapshot is complete when it sends a heartbeat while its transaction still locks its tables and debezium.snapshot_end.
--- Kafka has those rows when the same session of Debezium has confirmed a later heartbeat.
+-- The steps that each heartbeat takes to follow Debezium's sessions and snapshots. follow(), at the end, has their order.
 
--- Otherwise the planner could prove that the last chunk of a partitioned or inherited table is empty, and would not call note_chunk().
-alter role :"cdc_user" set constraint_exclusion = off;
-alter role :"cdc_user" set enable_partition_pruning = off;
-
--- This table is last in the connector's list, so each snapshot reads it last.
-create table if not exists debezium.snapshot_end (id integer primary key);
-create sequence if not exists debezium.tickets;
-
--- Debezium's query for a chunk calls this first, and again if it finds a row. The note commits with the chunk's closing watermark.
-create or replace function debezium.note_chunk(ticket bigint, has_rows boolean) returns boolean
-  language sql security definer set search_path = pg_catalog, pg_temp as $$
-  with noted as (
-    update debezium.request r set ended_at = case when not has_rows then clock_timestamp() end where r.ticket = note_chunk.ticket
-    returning id
-  )
-  select exists (select from noted)
-$$;
-
--- PostgreSQL evaluates this costly condition after Debezium's own, so only for rows of the chunk.
-create or replace function debezium.in_chunk() returns boolean
-  language plpgsql cost 1000 set search_path = pg_catalog, pg_temp as 'begin return true; end';
-
--- The condition of an incremental snapshot. Each subquery runs once, when it is first needed.
-create or replace function debezium.condition(ticket bigint, filter text) returns text
-  language sql immutable set search_path = pg_catalog, pg_temp as $$
-  select format('(select debezium.note_chunk(%1$s, false)) and (%2$s)'
-                ' and case when debezium.in_chunk() and (%2$s) then (select debezium.note_chunk(%1$s, true)) end',
-                ticket, coalesce(filter, 'true'))
-$$;
-
--- Chooses the snapshot method of each request. An incremental snapshot works only if Debezium can parse the table's name, and compares its
--- key as PostgreSQL does. It fails for a table with a generated column (https://issues.redhat.com/browse/DBZ-4350). For a partitioned table
--- without partitions, PostgreSQL would not evaluate the condition above.
-call pg_temp.define_view('debezium.planned_request', $$
-  select r.id, r.table_id, r.is_held, r.is_blocking, r.filter, r.surrogate_key, r.failures, r.due_at, r.ticket, r.ended_at,
-         t.name, regexp_replace(t.name, '[[:punct:]]', '\\\&', 'g') as pattern,
-         r.is_blocking or r.failures >= 3 or t.name !~ '^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$'
-         or not exists (select from unnest(debezium.with_descendants(array[r.table_id::oid])) part where pg_relation_filenode(part) is not null)
-         or exists (select from pg_attribute where attrelid = r.table_id and attgenerated <> '' and not attisdropped) or not coalesce((
-           select r.surrogate_key is not null
-                  or bool_and(a.atttypid = any ('{int2,int4,int8,numeric,text,varchar,bpchar,uuid,bool,date,timestamp,timestamptz}'::regtype[]))
-             from pg_index i join pg_attribute a on a.attrelid = i.indrelid and a.attnum = any (i.indkey)
-            where i.indrelid = r.table_id and i.indisprimary having count(*) > 0
-         ), false) as blocks
-    from debezium.request r join debezium.declared_table t on t.id = r.table_id
-$$);
-
--- Sends only one signal at a time, because Debezium before 3.6 deadlocks when a blocking snapshot is queued behind another.
-create or replace function debezium.signal_next() returns void
-  language plpgsql set search_path = pg_catalog, pg_temp set debezium.is_own_signal = 'on' as $$
+-- Returns whether this heartbeat is the first since Debezium started, and records what that start implies.
+create or replace function debezium.take_new_session(version text, prefix text) returns boolean
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
-  first debezium.planned_request;
-  chosen bigint;
+  own_session constant text := (
+    select pid || ' ' || extract(epoch from backend_start) from pg_stat_activity where pid = pg_backend_pid()
+  );
+  former debezium.reader;
 begin
-  select * into first from debezium.planned_request where not is_held and due_at <= now() order by failures, blocks, id limit 1;
-  if not found then
-    return;
+  select * into strict former from debezium.reader;
+  if former.session is not distinct from own_session then
+    return false;
   end if;
-  -- A table whose snapshot has failed is sent by itself. An incremental snapshot is limited to 100 tables, because each of its offsets
-  -- lists the remaining tables.
-  for chosen in
-    select min(id) from debezium.planned_request
-     where id = first.id or not is_held and (failures, first.failures, blocks) = (0, 0, first.blocks)
-       and surrogate_key is not distinct from first.surrogate_key
-     group by table_id order by 1 limit case when not first.blocks then 100 end
-  loop
-    update debezium.request set ticket = nextval('debezium.tickets') where id = chosen;
-  end loop;
-  -- From now on, consumers can have a copy of a detached partition.
-  update debezium.known_table set is_detached = false where is_detached and id in (select table_id from debezium.request where ticket is not null);
-  -- One complete snapshot satisfies all waiting requests for its table. A snapshot with a surrogate key does not count as complete, because
-  -- Debezium skips rows if that key is not unique.
-  delete from debezium.request other using debezium.request sent
-   where sent.ticket is not null and (sent.filter, sent.surrogate_key) is null and other.table_id = sent.table_id and other.ticket is null
-     and (first.blocks or not other.is_blocking);
-
-  insert into debezium.signal (id, type, data)
-  select gen_random_uuid(), 'execute-snapshot', json_strip_nulls(
-           case when first.blocks then json_build_object(
-             'type', 'blocking',
-             'data-collections', array_agg(pattern order by ticket) || text 'debezium\.snapshot_end',
-             'additional-conditions', json_agg(json_build_object(
-               'data-collection', table_id::text,
-               'filter', case when is_blocking then filter else format('select * from %s where %s', table_id, filter) end
-             )) filter (where filter is not null)
-           ) else json_build_object(
-             'type', 'incremental',
-             'data-collections', array_agg(pattern order by ticket),
-             'surrogate-key', first.surrogate_key,
-             'additional-conditions', json_agg(json_build_object(
-               'data-collection', '(?-i)' || pattern, 'filter', debezium.condition(ticket, filter)
-             ))
-           ) end)
-    from debezium.planned_request where ticket is not null;
-  update debezium.reader set active_at = now(), is_blocking = first.blocks;
-  perform debezium.describe_tables_again() where first.blocks;
+  perform debezium.note_session(former, prefix);
+  -- A start without an offset has sent all tables, including detached partitions.
+  update debezium.known_table set is_detached = false where is_detached and debezium.unnoticed_starts() > 0;
+  update debezium.reader r
+     set session = own_session, version = take_new_session.version, prefix = take_new_session.prefix, active_at = now(),
+         former_prefixes = array_remove(array_remove(r.former_prefixes, r.prefix) || r.prefix, null),
+         starts = r.starts + debezium.unnoticed_starts();
+  -- The former session may have ended before Kafka had its last rows. A pause also ends with its session.
+  update debezium.request set ended_at = null where ended_at is not null;
+  delete from debezium.signal where type = 'pause-snapshot';
+  return true;
 end $$;
+
+create or replace function debezium.note_skipping() returns void
+  language sql set search_path = pg_catalog, pg_temp as $$
+  insert into debezium.lost_slot (cause)
+  select 'debezium.badEvents was skip, which drops events' except select cause from debezium.lost_slot
+$$;
+
+-- An incremental snapshot shows its progress by its watermarks, and a blocking snapshot by its locks: see snapshots.sql.
+create or replace function debezium.note_progress() returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  delete from debezium.signal where type in ('snapshot-window-open', 'snapshot-window-close');
+  if not found and (select is_blocking from debezium.reader) then
+    with held as (
+      select l.pid, l.relation from pg_locks l join pg_stat_activity a using (pid) join debezium.declaration d on a.usename = d.role
+       where l.granted and a.datname = current_database() and a.state = 'idle in transaction'
+    )
+    update debezium.request set ended_at = now()
+     where ticket is not null
+       and table_id in (select relation from held where pid in (select pid from held where relation = 'debezium.snapshot_end'::regclass));
+  end if;
+  if found then
+    update debezium.reader set active_at = now();
+  end if;
+end $$;
+
+-- A complete snapshot that Kafka has confirmed ends the notices from before its start.
+create or replace function debezium.end_notices(confirmed timestamptz) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  delete from debezium.notice n using debezium.request r join debezium.known_table k on k.id = r.table_id
+   where r.ended_at < confirmed and (r.filter, r.surrogate_key) is null and n.name = k.name and n.id < r.ticket and not n.has_removed_rows;
+end $$;
+
+create or replace function debezium.end_requests(confirmed timestamptz) returns void
+  language sql set search_path = pg_catalog, pg_temp as $$
+  delete from debezium.request where ended_at < confirmed or table_id not in (select id from debezium.declared_table)
+$$;
 
 -- Debezium has abandoned the tables that still have a ticket. A failure also aborts all later tables, so it is counted only for the first.
 create or replace function debezium.note_failure() returns void
@@ -114,56 +76,10 @@ create or replace function debezium.note_failure() returns void
    where not (select is_blocking from debezium.reader);
 $$;
 
--- Debezium calls this with each heartbeat, in the transaction of beat().
-create or replace function debezium.follow(version text, prefix text, skips_bad_events boolean) returns void
-  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
-declare
-  own_session constant text := (
-    select pid || ' ' || extract(epoch from backend_start) from pg_stat_activity where pid = pg_backend_pid()
-  );
-  skipping constant text := 'debezium.badEvents was skip, which drops events';
-  confirmed constant timestamptz := debezium.captured_until();
-  former debezium.reader;
-  has_progressed boolean;
+-- When Debezium has read past its last signal or watermark and has written no other, it has nothing left to do.
+create or replace function debezium.signal_if_idle(confirmed timestamptz) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
-  select * into strict former from debezium.reader;
-  if former.session is distinct from own_session then
-    perform debezium.note_session(former, prefix);
-    -- A start without an offset has sent all tables, including detached partitions.
-    update debezium.known_table set is_detached = false where is_detached and debezium.unnoticed_starts() > 0;
-    update debezium.reader r
-       set session = own_session, version = follow.version, prefix = follow.prefix, active_at = now(),
-           former_prefixes = array_remove(array_remove(r.former_prefixes, r.prefix) || r.prefix, null),
-           starts = r.starts + debezium.unnoticed_starts();
-    -- The former session may have ended before Kafka had its last rows. A pause also ends with its session.
-    update debezium.request set ended_at = null where ended_at is not null;
-    delete from debezium.signal where type = 'pause-snapshot';
-  end if;
-  perform debezium.check_cached_enums(former.session is distinct from own_session);
-  if skips_bad_events and not exists (select from debezium.lost_slot where cause = skipping) then
-    insert into debezium.lost_slot (cause) values (skipping);
-  end if;
-
-  delete from debezium.signal where type in ('snapshot-window-open', 'snapshot-window-close');
-  has_progressed := found;
-  if not has_progressed and former.is_blocking then
-    with held as (
-      select l.pid, l.relation from pg_locks l join pg_stat_activity a using (pid) join debezium.declaration d on a.usename = d.role
-       where l.granted and a.datname = current_database() and a.state = 'idle in transaction'
-    )
-    update debezium.request set ended_at = now()
-     where ticket is not null
-       and table_id in (select relation from held where pid in (select pid from held where relation = 'debezium.snapshot_end'::regclass));
-    has_progressed := found;
-  end if;
-  if has_progressed then
-    update debezium.reader set active_at = now();
-  end if;
-  delete from debezium.notice n using debezium.request r join debezium.known_table k on k.id = r.table_id
-   where r.ended_at < confirmed and (r.filter, r.surrogate_key) is null and n.name = k.name and n.id < r.ticket and not n.has_removed_rows;
-  delete from debezium.request where ended_at < confirmed or table_id not in (select id from debezium.declared_table);
-
-  -- When Debezium has read past its last signal or watermark and has written no other, it has nothing left to do.
   if confirmed <= (select active_at from debezium.reader) or exists (select from debezium.signal where type = 'pause-snapshot') then
     return;
   elsif exists (select from debezium.request where ticket is not null) then
@@ -174,5 +90,22 @@ begin
   end if;
 end $$;
 
-grant select on debezium.snapshot_end to :"cdc_user";
-grant execute on function debezium.note_chunk, debezium.in_chunk, debezium.follow to :"cdc_user";
+-- Debezium calls this with each heartbeat, in the transaction of beat().
+create or replace function debezium.follow(version text, prefix text, skips_bad_events boolean) returns void
+  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
+declare
+  -- The slot can advance at any time, and all steps must agree on what Kafka has.
+  confirmed constant timestamptz := debezium.captured_until();
+  is_new_session boolean;
+begin
+  is_new_session := debezium.take_new_session(version, prefix);
+  perform debezium.check_cached_enums(is_new_session);
+  perform debezium.note_skipping() where skips_bad_events;
+  -- Progress comes before the last step, which takes a snapshot without progress for a failed one.
+  perform debezium.note_progress();
+  -- Notices end first, because that step needs the finished requests.
+  perform debezium.end_notices(confirmed);
+  perform debezium.end_requests(confirmed);
+  perform debezium.signal_if_idle(confirmed);
+end $$;
+grant execute on function debezium.follow to :"cdc_user";

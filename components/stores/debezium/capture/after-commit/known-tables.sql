@@ -1,5 +1,4 @@
--- Evaluates the journal of DDL statements (shape.sql). Each entry is compared with what was known of its table, and the difference
--- becomes a snapshot request, a gap or a notice. The heartbeat does this, and so does everything that reports problems.
+-- Compares an entry of the journal with what was known of its table. The difference becomes a snapshot request, a gap or a notice.
 
 -- Has a row for every table name that has ever had a topic.
 create table if not exists debezium.known_table (
@@ -25,8 +24,11 @@ begin
 end $$;
 
 -- Nobody can repair the copy of a table that is gone. So its gaps and its notice end, and a table that takes the name gets a new gap.
-create or replace function debezium.note_departure(known debezium.known_table, has_rows boolean) returns void
+create or replace function debezium.note_departure(known debezium.known_table, change debezium.table_change) returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  -- Deletes that Debezium has not read yet lose their keys when the table loses its name.
+  has_rows constant boolean := change.has_rows or change.has_pages is true and not known.is_detached;
 begin
   update debezium.known_table
      set is_captured = false, id = null, columns = null, key = null,
@@ -64,22 +66,12 @@ begin
     set (is_captured, id, columns, key, is_detached) = (true, excluded.id, excluded.columns, excluded.key, excluded.is_detached);
 end $$;
 
-create or replace function debezium.note_change(change debezium.table_change) returns void
+-- A partition takes its rows along when it is attached, detached or dropped, and no event says so.
+create or replace function debezium.note_root(change debezium.table_change) returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
-  new_keys constant text := 'the message keys of a table changed';
   former_root constant oid := (select root from debezium.known_partition where id = change.table_id);
-  known debezium.known_table;
 begin
-  if change.cause is not null then
-    for known in select * from debezium.known_table where id = coalesce(former_root, change.table_id) loop
-      perform debezium.note_outdated(known.name, change.cause);
-      perform debezium.note_table_gap(known.name, new_keys, change.began)
-        where exists (select from unnest(known.key) entry, unnest(change.changed_columns) name where entry ^@ (quote_ident(name) || ' '));
-    end loop;
-    return;
-  end if;
-
   if change.root is distinct from former_root then
     delete from debezium.known_partition where id = change.table_id;
     insert into debezium.known_partition select change.table_id, change.root where change.root is not null;
@@ -88,88 +80,67 @@ begin
     perform debezium.note_outdated(name, 'a partition with rows was attached') from debezium.known_table
       where id = change.root and change.has_rows;
   end if;
+end $$;
 
-  select * into known from debezium.known_table where id = change.table_id;
-  if known.name is distinct from change.name then
-    -- Deletes that Debezium has not read yet lose their keys when the table loses its name.
-    perform debezium.note_departure(known, change.has_rows or change.has_pages is true and not known.is_detached) where known.name is not null;
-    -- The partitions of a detached table that is itself partitioned come later in the journal, so they still have their former root.
-    perform debezium.note_arrival(change, exists (
-              select from debezium.known_partition
-               where id = any (debezium.with_descendants(array[change.table_id])) and root <> change.table_id and not change.is_created
-            ) or former_root is not null)
-      where change.name is not null;
-  elsif known.name is not null and (known.columns, known.key) is distinct from (change.columns, change.key) then
-    update debezium.known_table set columns = change.columns, key = change.key where name = known.name;
-    -- Deletes that Debezium has not read yet would get the new key, and would then remove nothing from a copy.
-    if not change.has_rows and (change.has_pages and known.key <> change.key) is not true then
-      return;
-    elsif known.key <> change.key and known.is_detached then
-      -- Retention jobs drop the indexes of a partition that they have detached, which must not raise an alert every month.
-      perform debezium.note_outdated(known.name, 'its message keys changed', true) where change.has_rows;
-    elsif known.key <> change.key then
-      perform debezium.note_table_gap(known.name, new_keys, change.began);
-    elsif not known.columns <@ change.columns then
-      perform debezium.note_outdated(known.name, 'a column was renamed, dropped or given another type');
-    elsif not change.filled <@ known.columns then
-      perform debezium.note_outdated(known.name, 'a column with a default was added');
-    end if;
+-- The table has kept its name, but has other columns or another key.
+create or replace function debezium.note_columns(known debezium.known_table, change debezium.table_change) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  has_new_keys constant boolean := known.key <> change.key;
+begin
+  update debezium.known_table set columns = change.columns, key = change.key where name = known.name;
+  -- Deletes that Debezium has not read yet would get the new key, and would then remove nothing from a copy.
+  if not change.has_rows and (change.has_pages and has_new_keys) is not true then
+    return;
+  elsif has_new_keys and known.is_detached then
+    -- Retention jobs drop the indexes of a partition that they have detached, which must not raise an alert every month.
+    perform debezium.note_outdated(known.name, 'its message keys changed', true) where change.has_rows;
+  elsif has_new_keys then
+    perform debezium.note_table_gap(known.name, 'the message keys of a table changed', change.began);
+  elsif not known.columns <@ change.columns then
+    perform debezium.note_outdated(known.name, 'a column was renamed, dropped or given another type');
+  elsif not change.filled <@ known.columns then
+    perform debezium.note_outdated(known.name, 'a column with a default was added');
   end if;
 end $$;
 
--- After the journal's entries, their tables are compared with the catalog, because a statement with an old snapshot may not have seen
--- its table. The init Job compares all tables: the settings may have changed, or event triggers may have been switched off.
-create or replace function debezium.read_journal(all_tables boolean default false) returns void
-  language plpgsql set search_path = pg_catalog, pg_temp set jit = off as $$
+create or replace function debezium.note_shape(change debezium.table_change) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
-  change debezium.table_change;
+  was_partition constant boolean := exists (select from debezium.known_partition where id = change.table_id);
+  known debezium.known_table;
 begin
-  -- In such a transaction, the caller gets the state as of the last heartbeat.
-  if current_setting('transaction_read_only')::boolean or debezium.has_old_snapshot() then
-    return;
-  elsif not all_tables and not exists (select from debezium.table_change) then
-    return;
+  perform debezium.note_root(change);
+  select * into known from debezium.known_table where id = change.table_id;
+  if known.name is distinct from change.name then
+    perform debezium.note_departure(known, change) where known.name is not null;
+    -- The partitions of a detached table that is itself partitioned come later in the journal, so they still have their former root.
+    perform debezium.note_arrival(change, was_partition or exists (
+              select from debezium.known_partition
+               where id = any (debezium.with_descendants(array[change.table_id])) and root <> change.table_id and not change.is_created
+            ))
+      where change.name is not null;
+  elsif known.name is not null and (known.columns, known.key) is distinct from (change.columns, change.key) then
+    perform debezium.note_columns(known, change);
   end if;
-  -- Only one session may read the journal at a time. This lock does not block sessions that only read the row.
-  perform from debezium.declaration for update;
+end $$;
 
-  -- One query reads the journal and the catalog, so that the catalog has no change that the journal does not have yet.
-  for change in
-    with entry as (delete from debezium.table_change returning *),
-    compared (table_id) as (
-      select table_id::oid from entry
-      union select id::oid from debezium.known_table where all_tables and id is not null
-      union select id::oid from debezium.known_partition where all_tables
-      union select unnest(debezium.all_tables()) where all_tables
-    )
-    select id, began, table_id, has_rows, has_pages,
-           -- Another event trigger may have altered a new table before the dispatcher saw its creation.
-           max(id) filter (where is_created) over same_transaction >= id is true,
-           name, root, columns, filled,
-           -- Debezium looks up the key after the commit, so it does not matter if a table gets its key late in a transaction.
-           case when (key = '{}' or bool_or(is_created) over same_transaction) and last_value(key) over same_transaction <@ columns
-                then last_value(key) over same_transaction else key end,
-           cause, changed_columns, tries_left
-      from entry where columns is not null
-    window same_transaction as (partition by table_id, began order by id rows between unbounded preceding and unbounded following)
-    union all
-    select * from entry where cause is not null
-    union all
-    select null, now(), c.table_id, null, null, false, s.name, s.root, s.columns, s.filled, s.key, null, null, null
-      from compared c left join lateral (select * from debezium.table_shape where table_id = c.table_id limit 1) s on true
-     order by id, root nulls last
-  loop
-    if change.id is null then
-      delete from debezium.widened_table where id = change.table_id and change.columns is null;
-      continue when (change.name is null and not exists (select from debezium.known_table where id = change.table_id)
-                     or exists (select from debezium.known_table
-                                 where (id, name, columns, key) = (change.table_id, change.name, change.columns, change.key)))
-                and change.root is not distinct from (select root::oid from debezium.known_partition where id = change.table_id);
-      -- A table that the settings add or remove is assumed to have rows, because it can get some before Debezium has the new list.
-      change.has_rows := all_tables or change.columns is null or debezium.may_have_rows(change.table_id);
-      -- Before the first heartbeat, the first snapshot is still to come.
-      change.has_rows := change.has_rows and (not all_tables or exists (select from debezium.heartbeat));
-    end if;
-    perform debezium.note_change(change);
+create or replace function debezium.note_drop(change debezium.table_change) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  perform debezium.note_root(change);
+  perform debezium.note_departure(known, change) from debezium.known_table known where id = change.table_id;
+end $$;
+
+create or replace function debezium.note_new_values(change debezium.table_change) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  root constant oid := (select p.root from debezium.known_partition p where id = change.table_id);
+  known debezium.known_table;
+begin
+  for known in select * from debezium.known_table where id = coalesce(root, change.table_id) loop
+    perform debezium.note_outdated(known.name, change.cause);
+    perform debezium.note_table_gap(known.name, 'the message keys of a table changed', change.began)
+      where exists (select from unnest(known.key) entry, unnest(change.changed_columns) name where entry ^@ (quote_ident(name) || ' '));
   end loop;
 end $$;

@@ -1,4 +1,4 @@
--- The tables whose rows are still to be sent. follow.sql sends them, and deletes a request when Kafka has all its rows.
+-- The tables whose rows are still to be sent. snapshots.sql sends them, and follow.sql deletes a request when Kafka has all its rows.
 create table if not exists debezium.request (
   id bigint generated always as identity primary key,
   table_id regclass not null,
@@ -56,25 +56,3 @@ call pg_temp.define_view('debezium.request_state', $$
               else 'queued' end as state
     from debezium.request
 $$);
-
-create or replace function debezium.find_requests() returns table (level text, code text, message text)
-  language sql stable set search_path = pg_catalog, pg_temp as $$
-  select case when reported is null then 'in progress' else 'failure' end,
-         case reported when 'held' then 'rows-not-sent' when 'paused' then 'snapshot-paused' when 'failed' then 'snapshot-failed'
-           else 'snapshot-unfinished' end,
-         format(
-           case reported
-             when 'held' then 'the existing rows of %1$s have not been sent to Kafka. This happens when a table is added to change data'
-               ' capture, or when its snapshot is stopped. When no update is running, send the rows: %2$s'
-             when 'paused' then 'a signal has paused the sending of %1$s. To continue, send the signal resume-snapshot'
-             when 'failed' then 'sending %1$s has failed (%3$s times), and will be retried at %4$s. See why: kubectl logs --namespace nx-search'
-               ' --selector app.kubernetes.io/name=debezium --tail=1000 | grep -A 3 -E ''ERROR|WARN.*napshot''. To give up: %5$s'
-             else 'rows of %1$s are being sent, which needs no action'
-           end,
-           debezium.listed(array_agg(table_id::text)), debezium.command('call debezium.send_added_tables()'), max(failures),
-           greatest(min(due_at), now())::timestamptz(0), debezium.command('delete from debezium.request where failures > 1'))
-    from debezium.request_state r join debezium.declared_table t on t.id = r.table_id,
-         lateral (select case when state in ('held', 'paused', 'failed') then state end as reported) s
-   where not (state = 'held' and is_detached)
-   group by reported order by reported
-$$;

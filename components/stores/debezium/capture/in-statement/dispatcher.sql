@@ -23,7 +23,7 @@ create or replace function debezium.prepare_at_commit() returns trigger
   language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
 begin
   if pg_relation_is_publishable(new.table_id) and not debezium.prepare_table(new.table_id) then
-    insert into debezium.table_change (table_id, tries_left) values (new.table_id, new.tries_left - 1);
+    insert into debezium.table_change (kind, table_id, tries_left) values ('retry', new.table_id, new.tries_left - 1);
   end if;
   return null;
 end $$;
@@ -47,7 +47,7 @@ begin
       perform debezium.check_names_of(table_id);
     end if;
     if not debezium.prepare_table(table_id) then
-      insert into debezium.table_change (table_id, tries_left) values (table_id, 2);
+      insert into debezium.table_change (kind, table_id, tries_left) values ('retry', table_id, 2);
     end if;
     perform debezium.record_shape(table_id, table_id = any (created));
   end loop;

@@ -111,27 +111,3 @@ begin
   end if;
   return true;
 end $$;
-
-create or replace function debezium.find_wrong_identities() returns table (level text, code text, message text)
-  language sql stable set search_path = pg_catalog, pg_temp set jit = off as $$
-  select 'failure', case when problem ^@ 'PostgreSQL refuses' then 'table-refuses-updates' else 'events-lack-values' end,
-         format(problem, id, debezium.command(format('select debezium.prepare_table(%s)', id::oid)))
-    from debezium.table_identity t, lateral (select case
-           when kind = 'f' and has_virtual_column then
-             'PostgreSQL refuses to update or delete rows of %s, because a published table without a primary key cannot have a virtual'
-             ' generated column. Add a primary key, or make the column a stored one'
-           when kind = 'f' and has_column_list then
-             'PostgreSQL refuses to update or delete rows of %s, because another publication has a column list, which replica identity'
-             ' full does not allow. Remove the column list, or give the table a primary key and replica identity default'
-           when kind = 'f' then null
-           when not (kind = 'd' and has_key or has_index) and stores_rows then
-             'PostgreSQL refuses to update or delete rows of %s, because a published table needs a replica identity. Set it: %s'
-           when not (omits_key or loses_large_values or has_full_parent) then null
-           when has_virtual_column or has_column_list then
-             'events of %s can lack values without replica identity full, which a virtual generated column or the column list of another'
-             ' publication does not allow. Make the column a stored one, or remove the column list'
-           else 'events of %s can lack values until the table has replica identity full. When no long transaction uses it, run: %s'
-         end as problem offset 0) found
-   where case when problem is not null then debezium.is_published(t.id) end
-   order by id::text
-$$;

@@ -1,10 +1,5 @@
 -- Gives the tables of earlier releases their current columns. In a new or current database, this changes nothing and takes no lock.
 
-create function pg_temp.lacks_column(table_name text, name name) returns boolean
-  language sql set search_path = pg_catalog, pg_temp as $$
-  select id is not null and not exists (select from pg_attribute where attrelid = id and attname = name) from to_regclass(table_name) id
-$$;
-
 -- upgrade-state.sql needs to know this.
 select to_regclass('debezium.notice') is null as is_upgrade
 \gset
@@ -18,6 +13,9 @@ begin
   if pg_temp.lacks_column('debezium.known_table', 'id') then
     alter table debezium.known_table add left_rows boolean not null default true, add id regclass unique, add columns text[], add key text[],
       add is_detached boolean not null default false;
+  end if;
+  if to_regproc('debezium.note_change') is not null then
+    drop function debezium.note_change, debezium.note_departure;
   end if;
   if pg_temp.lacks_column('debezium.lost_slot', 'id') then
     -- Up to 0.5.0, a lost slot was the only cause of a gap.

@@ -1,0 +1,105 @@
+-- Starts the requested snapshots. Debezium reports a failed snapshot only in its log, so the database itself observes what Debezium reads:
+--   * An incremental snapshot has read a table when a query for its next chunk has found no row.
+--   * A blocking snapshot is complete when it sends a heartbeat while its transaction still locks its tables and debezium.snapshot_end.
+-- Kafka has those rows when the same session of Debezium has confirmed a later heartbeat.
+
+-- Otherwise the planner could prove that the last chunk of a partitioned or inherited table is empty, and would not call note_chunk().
+alter role :"cdc_user" set constraint_exclusion = off;
+alter role :"cdc_user" set enable_partition_pruning = off;
+
+-- This table is last in the connector's list, so each snapshot reads it last.
+create table if not exists debezium.snapshot_end (id integer primary key);
+create sequence if not exists debezium.tickets;
+
+-- Debezium's query for a chunk calls this first, and again if it finds a row. The note commits with the chunk's closing watermark.
+create or replace function debezium.note_chunk(ticket bigint, has_rows boolean) returns boolean
+  language sql security definer set search_path = pg_catalog, pg_temp as $$
+  with noted as (
+    update debezium.request r set ended_at = case when not has_rows then clock_timestamp() end where r.ticket = note_chunk.ticket
+    returning id
+  )
+  select exists (select from noted)
+$$;
+
+-- PostgreSQL evaluates this costly condition after Debezium's own, so only for rows of the chunk.
+create or replace function debezium.in_chunk() returns boolean
+  language plpgsql cost 1000 set search_path = pg_catalog, pg_temp as 'begin return true; end';
+
+-- The condition of an incremental snapshot. Each subquery runs once, when it is first needed.
+create or replace function debezium.condition(ticket bigint, filter text) returns text
+  language sql immutable set search_path = pg_catalog, pg_temp as $$
+  select format('(select debezium.note_chunk(%1$s, false)) and (%2$s)'
+                ' and case when debezium.in_chunk() and (%2$s) then (select debezium.note_chunk(%1$s, true)) end',
+                ticket, coalesce(filter, 'true'))
+$$;
+
+-- Chooses the snapshot method of each request. An incremental snapshot works only if Debezium can parse the table's name, and compares its
+-- key as PostgreSQL does. It fails for a table with a generated column (https://issues.redhat.com/browse/DBZ-4350). For a partitioned table
+-- without partitions, PostgreSQL would not evaluate the condition above.
+call pg_temp.define_view('debezium.planned_request', $$
+  select r.id, r.table_id, r.is_held, r.is_blocking, r.filter, r.surrogate_key, r.failures, r.due_at, r.ticket, r.ended_at,
+         t.name, regexp_replace(t.name, '[[:punct:]]', '\\\&', 'g') as pattern,
+         r.is_blocking or r.failures >= 3 or t.name !~ '^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$'
+         or not exists (select from unnest(debezium.with_descendants(array[r.table_id::oid])) part where pg_relation_filenode(part) is not null)
+         or exists (select from pg_attribute where attrelid = r.table_id and attgenerated <> '' and not attisdropped) or not coalesce((
+           select r.surrogate_key is not null
+                  or bool_and(a.atttypid = any ('{int2,int4,int8,numeric,text,varchar,bpchar,uuid,bool,date,timestamp,timestamptz}'::regtype[]))
+             from pg_index i join pg_attribute a on a.attrelid = i.indrelid and a.attnum = any (i.indkey)
+            where i.indrelid = r.table_id and i.indisprimary having count(*) > 0
+         ), false) as blocks
+    from debezium.request r join debezium.declared_table t on t.id = r.table_id
+$$);
+
+-- Sends only one signal at a time, because Debezium before 3.6 deadlocks when a blocking snapshot is queued behind another.
+create or replace function debezium.signal_next() returns void
+  language plpgsql set search_path = pg_catalog, pg_temp set debezium.is_own_signal = 'on' as $$
+declare
+  first debezium.planned_request;
+  chosen bigint;
+begin
+  select * into first from debezium.planned_request where not is_held and due_at <= now() order by failures, blocks, id limit 1;
+  if not found then
+    return;
+  end if;
+  -- A table whose snapshot has failed is sent by itself. An incremental snapshot is limited to 100 tables, because each of its offsets
+  -- lists the remaining tables.
+  for chosen in
+    select min(id) from debezium.planned_request
+     where id = first.id or not is_held and (failures, first.failures, blocks) = (0, 0, first.blocks)
+       and surrogate_key is not distinct from first.surrogate_key
+     group by table_id order by 1 limit case when not first.blocks then 100 end
+  loop
+    update debezium.request set ticket = nextval('debezium.tickets') where id = chosen;
+  end loop;
+  -- From now on, consumers can have a copy of a detached partition.
+  update debezium.known_table set is_detached = false where is_detached and id in (select table_id from debezium.request where ticket is not null);
+  -- One complete snapshot satisfies all waiting requests for its table. A snapshot with a surrogate key does not count as complete, because
+  -- Debezium skips rows if that key is not unique.
+  delete from debezium.request other using debezium.request sent
+   where sent.ticket is not null and (sent.filter, sent.surrogate_key) is null and other.table_id = sent.table_id and other.ticket is null
+     and (first.blocks or not other.is_blocking);
+
+  insert into debezium.signal (id, type, data)
+  select gen_random_uuid(), 'execute-snapshot', json_strip_nulls(
+           case when first.blocks then json_build_object(
+             'type', 'blocking',
+             'data-collections', array_agg(pattern order by ticket) || text 'debezium\.snapshot_end',
+             'additional-conditions', json_agg(json_build_object(
+               'data-collection', table_id::text,
+               'filter', case when is_blocking then filter else format('select * from %s where %s', table_id, filter) end
+             )) filter (where filter is not null)
+           ) else json_build_object(
+             'type', 'incremental',
+             'data-collections', array_agg(pattern order by ticket),
+             'surrogate-key', first.surrogate_key,
+             'additional-conditions', json_agg(json_build_object(
+               'data-collection', '(?-i)' || pattern, 'filter', debezium.condition(ticket, filter)
+             ))
+           ) end)
+    from debezium.planned_request where ticket is not null;
+  update debezium.reader set active_at = now(), is_blocking = first.blocks;
+  perform debezium.describe_tables_again() where first.blocks;
+end $$;
+
+grant select on debezium.snapshot_end to :"cdc_user";
+grant execute on function debezium.note_chunk, debezium.in_chunk to :"cdc_user";

@@ -1,0 +1,52 @@
+-- The application's transactions only append to this journal, and never read it. So they cannot wait for each other here, or conflict
+-- at any isolation level. read-journal.sql evaluates the entries later. These are the kinds of entries:
+--   shape   A statement has created or changed the table.
+--   drop    A statement has dropped the table.
+--   values  A statement has changed values in a way that the shape does not show.
+--   retry   The table was in use, so prepare_at_commit() tries again.
+create table if not exists debezium.table_change (
+  id bigint generated always as identity primary key,
+  began timestamptz not null default now(), -- This identifies the transaction.
+  table_id regclass not null,
+  -- For `shape` and `drop`:
+  has_rows boolean,
+  has_pages boolean, -- The table has rows, or had some until recently.
+  -- For `shape`, as in the view table_shape. `columns` is null if the shape is unknown.
+  is_created boolean not null default false,
+  name text,
+  root regclass,
+  columns text[],
+  filled text[],
+  key text[],
+  -- For `values`: what happened, and to which columns, if they are known.
+  cause text,
+  changed_columns name[],
+  -- For `retry`:
+  tries_left integer,
+  kind text -- This is null only in entries that 0.7.0 wrote: see upgrade-journal.sql.
+);
+
+create or replace function debezium.record_shape(table_id oid, is_created boolean) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  has_pages constant boolean := exists (select from unnest(debezium.with_descendants(array[table_id])) part where debezium.file_size(part) > 0);
+begin
+  insert into debezium.table_change (kind, table_id, has_rows, has_pages, is_created, name, root, columns, filled, key)
+  select 'shape', record_shape.table_id, has_pages and debezium.may_have_rows(record_shape.table_id), has_pages, is_created,
+         s.name, s.root, s.columns, s.filled, s.key
+    from (select) one left join debezium.table_shape s on s.table_id = record_shape.table_id;
+end $$;
+
+create or replace function debezium.record_drop(table_id oid, had_pages boolean, was_emptied boolean) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  insert into debezium.table_change (kind, table_id, has_rows, has_pages) values ('drop', table_id, had_pages and not was_emptied, had_pages);
+end $$;
+
+create or replace function debezium.record_new_values(table_id oid, cause text, changed_columns name[]) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  if pg_relation_is_publishable(table_id) and debezium.may_have_rows(table_id) then
+    insert into debezium.table_change (kind, table_id, cause, changed_columns) values ('values', table_id, cause, changed_columns);
+  end if;
+end $$;

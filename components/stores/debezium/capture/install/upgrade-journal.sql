@@ -1,0 +1,15 @@
+-- Gives the journal of 0.7.0 its current columns. In a new or current database, this takes no lock.
+do $$
+begin
+  if pg_temp.lacks_column('debezium.table_change', 'kind') then
+    alter table debezium.table_change add kind text;
+  end if;
+end $$;
+
+-- The kind of an entry that 0.7.0 wrote. Updating those entries here would not be enough, because a DDL statement that waits for the lock
+-- above still runs the former code afterwards.
+create or replace function debezium.former_kind(cause text, tries_left integer, columns text[], key text[]) returns text
+  language sql immutable set search_path = pg_catalog, pg_temp as $$
+  select case when cause is not null then 'values' when tries_left is not null then 'retry'
+              when columns is not null and key is null then 'drop' else 'shape' end
+$$;

@@ -1,0 +1,73 @@
+-- What `npm run status` says about replica identities, snapshot requests and notices.
+
+create or replace function debezium.find_wrong_identities() returns table (level text, code text, message text)
+  language sql stable set search_path = pg_catalog, pg_temp set jit = off as $$
+  select 'failure', case when problem ^@ 'PostgreSQL refuses' then 'table-refuses-updates' else 'events-lack-values' end,
+         format(problem, id, debezium.command(format('select debezium.prepare_table(%s)', id::oid)))
+    from debezium.table_identity t, lateral (select case
+           when kind = 'f' and has_virtual_column then
+             'PostgreSQL refuses to update or delete rows of %s, because a published table without a primary key cannot have a virtual'
+             ' generated column. Add a primary key, or make the column a stored one'
+           when kind = 'f' and has_column_list then
+             'PostgreSQL refuses to update or delete rows of %s, because another publication has a column list, which replica identity'
+             ' full does not allow. Remove the column list, or give the table a primary key and replica identity default'
+           when kind = 'f' then null
+           when not (kind = 'd' and has_key or has_index) and stores_rows then
+             'PostgreSQL refuses to update or delete rows of %s, because a published table needs a replica identity. Set it: %s'
+           when not (omits_key or loses_large_values or has_full_parent) then null
+           when has_virtual_column or has_column_list then
+             'events of %s can lack values without replica identity full, which a virtual generated column or the column list of another'
+             ' publication does not allow. Make the column a stored one, or remove the column list'
+           else 'events of %s can lack values until the table has replica identity full. When no long transaction uses it, run: %s'
+         end as problem offset 0) found
+   where case when problem is not null then debezium.is_published(t.id) end
+   order by id::text
+$$;
+
+create or replace function debezium.find_requests() returns table (level text, code text, message text)
+  language sql stable set search_path = pg_catalog, pg_temp as $$
+  select case when reported is null then 'in progress' else 'failure' end,
+         case reported when 'held' then 'rows-not-sent' when 'paused' then 'snapshot-paused' when 'failed' then 'snapshot-failed'
+           else 'snapshot-unfinished' end,
+         format(
+           case reported
+             when 'held' then 'the existing rows of %1$s have not been sent to Kafka. This happens when a table is added to change data'
+               ' capture, or when its snapshot is stopped. When no update is running, send the rows: %2$s'
+             when 'paused' then 'a signal has paused the sending of %1$s. To continue, send the signal resume-snapshot'
+             when 'failed' then 'sending %1$s has failed (%3$s times), and will be retried at %4$s. See why: kubectl logs --namespace nx-search'
+               ' --selector app.kubernetes.io/name=debezium --tail=1000 | grep -A 3 -E ''ERROR|WARN.*napshot''. To give up: %5$s'
+             else 'rows of %1$s are being sent, which needs no action'
+           end,
+           debezium.listed(array_agg(table_id::text)), debezium.command('call debezium.send_added_tables()'), max(failures),
+           greatest(min(due_at), now())::timestamptz(0), debezium.command('delete from debezium.request where failures > 1'))
+    from debezium.request_state r join debezium.declared_table t on t.id = r.table_id,
+         lateral (select case when state in ('held', 'paused', 'failed') then state end as reported) s
+   where not (state = 'held' and is_detached)
+   group by reported order by reported
+$$;
+
+-- For `npm run status`: one line for each notice, with the command that repairs the copy.
+create or replace function debezium.find_notices() returns table (level text, code text, message text)
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  return query
+    select 'notice', 'copies-outdated',
+           format('copies of %s are out of date, because %s. ', t.id, array_to_string(n.causes || detached.cause, ', and '))
+           || case when n.has_removed_rows
+                then 'If consumers must not keep the removed rows, let them read to the end and empty their copies of this table. Then send'
+                     ' the table again and dismiss this notice: '
+                     || debezium.command(format('call debezium.send_tables(%s); delete from debezium.notice where id = %s', t.id::oid, n.id))
+                when exists (select from debezium.request r where r.table_id = t.id and not r.is_held
+                                and (r.filter, r.surrogate_key) is null and coalesce(r.ticket > n.id, true))
+                then 'A snapshot of the table has been requested, and will end this notice'
+                else 'Send the table again: ' || debezium.command(format('call debezium.send_tables(%s)', t.id::oid)) end
+      from debezium.declared_table t
+      left join debezium.notice n using (name)
+      left join (
+        select distinct table_id, text 'it was detached from a partitioned table, and its rows are not in its own topic' as cause
+          from debezium.request_state where state = 'held' and is_detached
+      ) detached on detached.table_id = t.id
+     where n.id is not null or detached.cause is not null
+     order by t.name;
+  return query select 'notice', 'values-not-carried', debezium.notice_of_limits();
+end $$;

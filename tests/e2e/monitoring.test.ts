@@ -195,7 +195,8 @@ test("annotations lead Prometheus to the same targets", async () => {
       expect(scraped.map(({ labels, health }) => [labels["job"], health])).toEqual(
         scraped.map(() => ["annotated-services", "up"]),
       );
-      expect(scraped).toHaveLength(7);
+      // Redis has an exporter for each of its three nodes.
+      expect(scraped).toHaveLength(targets(await settings()).length + 2);
     },
     { timeout: 180 },
   );

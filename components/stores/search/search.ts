@@ -55,7 +55,8 @@ export class Search extends pulumi.ComponentResource {
       databaseSecret,
       searchWorkers,
       { username: role.username, password: role.password },
-      own,
+      // A worker that restarts before the Job has run needs the former password.
+      { ...own, dependsOn: prepared },
     );
 
     const { compressed, digest } = workerProgram();
@@ -133,7 +134,8 @@ export class Search extends pulumi.ComponentResource {
         env: { READABLE: JSON.stringify(readable(collections)), CONNECTIONS: String(searchConnections.all) },
         checksums: { "search-user": role.checksum },
       },
-      { ...own, dependsOn: [args.debezium, role] },
+      // The Job sets the workers' new password, so it first waits for everything that their new pods wait for.
+      { ...own, dependsOn: [args.debezium, args.kafka.usersReady, args.typesense, role] },
     );
     return { role, prepared };
   }

@@ -69,6 +69,14 @@ export const memoryCheck = ({ replicas, resources }: TypesenseSettings, percent:
   ],
 });
 
+/**
+ * Seconds between a node's snapshots. A starting node replays its log since the last one, and Typesense's default is an hour.
+ * Typesense looks at its timer once a minute. A snapshot also ruins the copy that a backup is making of the previous one, so a
+ * node that can hold more data gets more time: a minute for each 2 GiB of memory.
+ */
+const snapshotInterval = ({ resources }: TypesenseSettings): number =>
+  60 * Math.ceil((parseQuantity(resources.limits.memory) ?? 1) / 2 ** 31);
+
 const podAddress: EnvironmentValue = { field: "status.podIP" };
 
 /** Sidecar that maintains the address list and holds elections that Raft cannot. */
@@ -159,6 +167,7 @@ export function typesensePod({ settings, image, pool, checksums, rcloneImage, tr
         `--data-dir=${data}`,
         `--api-port=${typesense.port}`,
         "--enable-cors",
+        `--snapshot-interval-seconds=${snapshotInterval(settings)}`,
         ...(tls ? [`--ssl-certificate=${tlsFiles.certificate}`, `--ssl-certificate-key=${tlsFiles.key}`] : []),
         ...(hasPeers ? [`--nodes=${nodes}`, `--peering-port=${peeringPort}`] : []),
       ],

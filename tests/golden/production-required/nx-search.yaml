@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    production-offered: 1a0f39ed321375b2ea3c8259880fd26a8f2a8519683beeca1e1e648b1cc03929
-    other: c7bf7ea15344bef82134cb9f233d58a6f95fb63d06b6e01a3eaca10fb3941a1c
+    production-offered: 9da76c6f84a8e33e1a45f25ef31f5d8e893d8e4223b3d058a2ea5440909cea5a
+    other: c7fcafbb0e76c01675e8e3bc65873bf32158421082baed2cc2672224eff3abe2
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

@@ -26,7 +26,7 @@ ConfigMap nx-search/nx-typesense-backup (not in staging):
     http.sh: components/stores/typesense/http.sh 022715c2240a
     list.sh: components/stores/common/object-store/list.sh 420ccd413642
     restore.sh: components/stores/typesense/backup/restore.sh b14bf029c280
-    snapshot.sh: components/stores/typesense/backup/snapshot.sh 8db2559a1bdb
+    snapshot.sh: components/stores/typesense/backup/snapshot.sh 9dad79ed85d7
     upload.sh: components/stores/common/object-store/upload.sh 474fcd648b24
   kind: ConfigMap
   metadata:
@@ -648,9 +648,9 @@ StatefulSet nx-search/nx-typesense:
     other: 3
   spec.template.metadata.annotations.checksum/scripts:
     other: c6258ea395c3e0955feec28084ffad245105b936376556de87c508b43db33e36
-  spec.template.spec.containers[typesense].args[3]:
-    other: --nodes=/data/nodes
   spec.template.spec.containers[typesense].args[4]:
+    other: --nodes=/data/nodes
+  spec.template.spec.containers[typesense].args[5]:
     other: --peering-port=8107
   spec.template.spec.containers[typesense].env[TYPESENSE_PEERING_ADDRESS]:
     other:

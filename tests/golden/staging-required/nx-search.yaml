@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    staging-offered: 8730263724f126c9da1cada528640b3f2663117586fdad108ebf6648bed164c2
-    other: c8a064fd44943c057e7160fd58ef2322bda0b77917974eea262e8630e1c6753a
+    staging-offered: 178903bc482fdce73e2e7069783351bd8e8bac9999a82ff41c64efa595cc566b
+    other: d9433033abd3c4589fc428a427a81bf2c84199448d90605989c479078da656eb
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

@@ -22,9 +22,9 @@ StatefulSet nx-search/nx-typesense:
     other: required
   spec.template.metadata.annotations.checksum/tls:
     other: <of the certificates>
-  spec.template.spec.containers[typesense].args[3]:
-    other: --ssl-certificate=/tls/tls.crt
   spec.template.spec.containers[typesense].args[4]:
+    other: --ssl-certificate=/tls/tls.crt
+  spec.template.spec.containers[typesense].args[5]:
     other: --ssl-certificate-key=/tls/tls.key
   spec.template.spec.containers[typesense].readinessProbe.httpGet.scheme:
     other: HTTPS

@@ -121,6 +121,7 @@ StatefulSet nx-search/nx-typesense:
               - --data-dir=/data
               - --api-port=8108
               - --enable-cors
+              - --snapshot-interval-seconds=60
             env:
               - name: TYPESENSE_API_KEY
                 valueFrom:

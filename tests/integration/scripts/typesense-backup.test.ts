@@ -62,6 +62,13 @@ describe("with the answers of Typesense 27.1", () => {
     expect(code).toBe(0);
   });
 
+  test("a copy whose files the node's next snapshot has deleted is made again", async () => {
+    (await fakeNode(0)).mockReturnValueOnce([500, '{"error":"OK","success":false}']);
+    const { code, output } = await nodes.script("bash", "snapshot.sh", 0);
+    expect(output).toContain("127.0.11.1 has written a snapshot");
+    expect(code).toBe(0);
+  });
+
   test("a copy that does not fit is deleted, and does not fill the next node's volume", async () => {
     const [first, second] = [await fakeNode(0), await fakeNode(1)];
     await nodes.serveSnapshots(0);

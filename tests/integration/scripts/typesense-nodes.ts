@@ -62,8 +62,8 @@ export class TypesenseNodes {
     return readdirSync(this.#copy);
   }
 
-  /** Starts a node, and waits until it is healthy. */
-  async start(n: number): Promise<ChildProcess> {
+  /** Starts a node, with further arguments, and waits until it is healthy. */
+  async start(n: number, more: readonly string[] = []): Promise<ChildProcess> {
     const server = await typesenseServer();
     const cwd = path.join(this.#folder, String(n));
     mkdirSync(path.join(cwd, "data"), { recursive: true });
@@ -72,7 +72,7 @@ export class TypesenseNodes {
       server,
       [
         ...["--data-dir=data", `--api-key=${key}`, `--api-address=${address}`, `--api-port=${String(ports.api)}`],
-        ...[`--peering-address=${address}`, `--peering-port=${String(ports.peering)}`],
+        ...[`--peering-address=${address}`, `--peering-port=${String(ports.peering)}`, ...more],
       ],
       { cwd, stdio: "ignore" },
     );

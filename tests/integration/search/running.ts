@@ -101,7 +101,7 @@ export class RunningSearch {
     this.database.prepare(...this.#config.collections);
     this.database.pair.primary.sql("delete from debezium.search_report");
     writeFileSync(this.#file("config.json"), JSON.stringify(this.#config));
-    this.#keys = serveKeys(this.#file("keys"), this.#config, "secret");
+    this.#keys = serveKeys(this.#file("keys"), this.#config, () => "secret");
     const worker = spawn(process.execPath, ["start.mjs", "work"], this.#options);
     [this.#worker, this.log] = [worker, ""];
     for (const stream of [worker.stdout, worker.stderr]) stream.on("data", (text) => (this.log += String(text)));

@@ -1,9 +1,11 @@
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
 import fc from "fast-check";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import { isStoredAs } from "../../../components/stores/search/worker/documents.ts";
 import type { Document } from "../../../components/stores/search/worker/parts.ts";
 import { Uncertain } from "../../../components/stores/search/worker/errors.ts";
-import { replaceKey } from "../../../components/stores/search/worker/keys.ts";
+import { newKey, replaceKey, serveKeys } from "../../../components/stores/search/worker/keys.ts";
 import { clientOf, TypesenseIndex } from "../../../components/stores/search/worker/typesense.ts";
 import { declared } from "../../support/search/model-database.ts";
 import { TypesenseNodes } from "../scripts/typesense-nodes.ts";
@@ -175,4 +177,18 @@ test("the key reaches no other collection and no keys, and ends when another wor
     "nx-search-worker",
     "of the application",
   ]);
+});
+
+test("the sidecar uses a new admin key without a restart", async () => {
+  const socket = path.join(tmpdir(), `bana-search-keys-${process.pid}`);
+  let mounted = "former";
+  const config = { typesense: { ...typesense, nodes: [leader] }, collections: [declared] };
+  const sidecar = serveKeys(socket, config, () => mounted);
+  try {
+    await expect(newKey(socket)).rejects.toThrow("401");
+    mounted = "secret";
+    expect(await newKey(socket)).toMatchObject({ leader });
+  } finally {
+    sidecar.close();
+  }
 });

@@ -23,6 +23,8 @@ export class MockKafka {
   readonly topics = new Map<string, Topic>();
   readonly denied = new Set<string>();
   readonly sockets: Socket[] = [];
+  /** The password of each login. */
+  readonly passwords: string[] = [];
   /** The number of topics in each request. */
   readonly asked = { metadata: [] as number[], fetch: [] as number[] };
   readonly #servers: Server[] = [];
@@ -77,7 +79,10 @@ export class MockKafka {
     }
     request.readTaggedFields();
     answer.appendTaggedFields();
-    if (key === api.authenticate) answer.appendInt16(0).appendString(null).appendString("").appendInt64(0n);
+    if (key === api.authenticate) {
+      this.passwords.push(String(request.readBytes()).split("\0")[2] ?? "");
+      answer.appendInt16(0).appendString(null).appendString("").appendInt64(0n);
+    }
     if (key === api.metadata) this.#metadata(request, answer.appendInt32(0));
     if (key === api.listOffsets) this.#ends(request, answer.appendInt32(0));
     if (key === api.fetch) await this.#fetch(broker, request, answer.appendInt32(0));

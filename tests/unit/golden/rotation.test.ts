@@ -24,7 +24,9 @@ beforeAll(async () => {
     });
     return { ...actual, prepareDataLayer };
   });
-  plan = await planOf("staging", { clients: someClients, kafka: { enforceClientRights: true } });
+  const collections = { brands: { documents: "sale.brands", fields: [{ name: "title", type: "string" }] } };
+  const kafka = { enforceClientRights: true };
+  plan = await planOf("staging", { clients: someClients, kafka, search: { collections } });
 });
 
 function workloadsBefore(resource: string): string[] {
@@ -43,11 +45,20 @@ test.each([
   "core/v1:Secret nx-postgresql-app-secret",
   "core/v1:Secret nx-redis-secret",
   "core/v1:Secret nx-typesense-keys",
+  "core/v1:Secret nx-typesense-secret",
   "apps/v1:StatefulSet nx-typesense",
   "batch/v1:Job nx-postgresql-logins",
   "batch/v1:Job nx-kafka-scram-init",
 ])("in a rotation, %s waits for no workload", (resource) => {
   expect(workloadsBefore(`kubernetes:${resource}`)).toEqual([]);
+});
+
+test("the search workers' password changes in PostgreSQL and in their Secret only when nothing else holds up their new pods", () => {
+  const job = "kubernetes:batch/v1:Job nx-postgresql-search-init";
+  const untilJobEnds = [job, ...workloadsBefore(job)].sort();
+  expect(untilJobEnds).toContain("kubernetes:apps/v1:StatefulSet nx-typesense");
+  expect(workloadsBefore("kubernetes:apps/v1:Deployment nx-search-worker").sort()).toEqual(untilJobEnds);
+  expect(workloadsBefore("kubernetes:core/v1:Secret nx-search-worker-postgresql-secret")).toContain(job);
 });
 
 test("the clients' rights still wait for the Jobs that grant on the same tables", () => {

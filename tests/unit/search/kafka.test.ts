@@ -10,11 +10,14 @@ let kafka: MockKafka;
 let topics: Topics;
 let log: Log;
 let told: string[];
+let password: string;
 
 beforeEach(async () => {
-  [kafka, told] = [new MockKafka(), []];
+  [kafka, told, password] = [new MockKafka(), [], "first"];
   const config = { brokers: [await kafka.addBroker()], mechanism: "PLAIN", topicPrefix: "shop" };
-  topics = new Topics(new KafkaBrokers(config, { username: "a", password: "b" }), "shop", (line) => told.push(line));
+  topics = new Topics(new KafkaBrokers(config, { username: "a", password: () => password }), "shop", (line) =>
+    told.push(line),
+  );
   log = topics.logFor(() => undefined);
 });
 afterEach(async () => {
@@ -110,4 +113,16 @@ test("a heartbeat counts when PostgreSQL has confirmed it and all events before 
   for (const from of range(0, 60)) insert("orders", range(from * 100, from * 100 + 100));
   topics.capturedUntil = 5;
   expect(await until(({ heartbeatAt }) => heartbeatAt === 5)).toHaveLength(6000);
+});
+
+test("a new connection logs in with the current password", async () => {
+  const copy = read(["products"]);
+  insert("products", [1]);
+  await copy.to(1);
+  expect(new Set(kafka.passwords.splice(0))).toEqual(new Set(["first"]));
+  password = "second";
+  for (const socket of kafka.sockets) socket.destroy();
+  insert("products", [2]);
+  await copy.to(2);
+  expect(new Set(kafka.passwords)).toEqual(new Set(["second"]));
 });

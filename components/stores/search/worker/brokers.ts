@@ -14,7 +14,7 @@ import {
   type Connection,
   type SASLOptions,
 } from "@platformatic/kafka";
-import type { Config, Login } from "./config.ts";
+import type { Config, CurrentLogin } from "./config.ts";
 
 export interface Partition {
   readonly topic: string;
@@ -90,7 +90,7 @@ export class KafkaBrokers implements Brokers {
   /** Selects the broker that is asked for metadata. A failure moves on to the next one. */
   #turn = 0;
 
-  constructor({ brokers, mechanism, usesTls }: Config["kafka"], login: Login) {
+  constructor({ brokers, mechanism, usesTls }: Config["kafka"], login: CurrentLogin) {
     const sasl = { mechanism: mechanism as SASLOptions["mechanism"], ...login };
     const options = { sasl, ...(usesTls && { tls: {} }), connectTimeout: 3000, requestTimeout: 10_000 };
     this.#bootstrap = brokers.map((address) => parseBroker(address));

@@ -43,6 +43,12 @@ export interface Login {
   readonly password: string;
 }
 
+/** A login whose password is read again for each new connection. */
+export interface CurrentLogin {
+  readonly username: string;
+  readonly password: () => string;
+}
+
 /** The collection with the workers' state: a document for each alias. */
 export const stateCollection = "nx_search_state";
 

@@ -51,10 +51,14 @@ export async function replaceKey(
 }
 
 /** Answers every request on a Unix socket with a new key. */
-export function serveKeys(socket: string, config: Config, adminKey: string): Server {
+export function serveKeys(
+  socket: string,
+  config: Pick<Config, "typesense" | "collections">,
+  adminKey: () => string,
+): Server {
   rmSync(socket, { force: true });
   return createServer((_, response) => {
-    replaceKey(config, adminKey).then(
+    replaceKey(config, adminKey()).then(
       (access) => response.end(JSON.stringify(access)),
       (error: unknown) => response.writeHead(503).end(explain(error)),
     );

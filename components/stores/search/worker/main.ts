@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import { setFlagsFromString } from "node:v8";
 import { printable } from "../../../settings/printable.ts";
 import { request, status } from "./commands.ts";
-import type { Config, Login } from "./config.ts";
+import type { Config, CurrentLogin, Login } from "./config.ts";
 import { Coordinator } from "./coordinator.ts";
 import { explain, logTrace } from "./errors.ts";
 import { serveKeys } from "./keys.ts";
@@ -14,10 +14,14 @@ import { Worker } from "./work.ts";
 const { CONFIG = "", CREDENTIALS = "", KEYS: keys = "" } = process.env;
 const config = JSON.parse(readFileSync(CONFIG, "utf8")) as Config;
 const secret = (file: string) => readFileSync(`${CREDENTIALS}/${file}`, "utf8");
-const login = (store: string): Login => ({
-  username: secret(`${store}/username`),
-  password: secret(`${store}/password`),
-});
+/**
+ * PostgreSQL gets a new password right before the pod is replaced. Kafka and Typesense can get theirs minutes earlier, so their
+ * mounted Secrets are read again for each login.
+ */
+const logins = {
+  postgresql: (): Login => ({ username: secret("postgresql/username"), password: secret("postgresql/password") }),
+  kafka: (): CurrentLogin => ({ username: secret("kafka/username"), password: () => secret("kafka/password") }),
+};
 
 /** Lines have keys and messages of the database's users, which must not act on a terminal or begin a line. */
 const print = (line: string) => console.log(printable(line.replace(/[\r\n]/g, " ")));
@@ -27,13 +31,13 @@ const exit = (code: number) => process.stdout.write("", () => process.exit(code)
 
 async function main(word = "", argument = ""): Promise<number | undefined> {
   if (word === "keys") {
-    serveKeys(keys, config, secret("typesense/key"));
+    serveKeys(keys, config, () => secret("typesense/key"));
     return undefined;
   }
   if (word === "work") {
     // By default the heap grows up to fourfold before the pages that have been written are freed.
     setFlagsFromString("--heap-growing-percent=50");
-    const worker = new Worker({ config, postgresql: login("postgresql"), kafka: login("kafka"), keys, logLine: print });
+    const worker = new Worker({ config, postgresql: logins.postgresql(), kafka: logins.kafka(), keys, logLine: print });
     createServer((_, response) => {
       response
         .writeHead(200, { "content-type": "text/plain; version=0.0.4" })
@@ -43,7 +47,7 @@ async function main(word = "", argument = ""): Promise<number | undefined> {
   }
   const command = commands.find((each) => each === word);
   if (!command && word !== "status") throw new Error(`the command is not one of status, ${commands.join(", ")}`);
-  const coordinator = await Coordinator.open(config, login("postgresql"));
+  const coordinator = await Coordinator.open(config, logins.postgresql());
   if (command) return request(coordinator, command, argument, print);
   return status(coordinator, print, argument === "--codes" ? "codes" : "plain");
 }

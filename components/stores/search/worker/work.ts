@@ -1,7 +1,7 @@
 /** A worker: waits for the lock, runs all collections while it has it, and begins again after any failure of its own. */
 import { setTimeout as pause } from "node:timers/promises";
 import { KafkaBrokers } from "./brokers.ts";
-import type { Config, Login } from "./config.ts";
+import type { Config, CurrentLogin, Login } from "./config.ts";
 import { Coordinator } from "./coordinator.ts";
 import { explain, logTrace } from "./errors.ts";
 import { Topics } from "./kafka.ts";
@@ -16,7 +16,7 @@ import { TypesenseIndex } from "./typesense.ts";
 export interface WorkerArgs {
   readonly config: Config;
   readonly postgresql: Login;
-  readonly kafka: Login;
+  readonly kafka: CurrentLogin;
   /** Socket of the sidecar. */
   readonly keys: string;
   readonly logLine: (line: string) => void;

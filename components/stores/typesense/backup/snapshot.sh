@@ -21,6 +21,7 @@ request() {
 abort() {
   echo "ERROR: $*. No other node is tried, because a full volume would stop it." >&2
   echo 'A volume needs space for a second copy of its data: raise typesense.storage (docs/on-call.md, "A full volume")' >&2
+  echo 'If the volume has space, the copy may be too slow (docs/typesense.md, "Restarts")' >&2
   exit 1
 }
 
@@ -29,7 +30,7 @@ clean() {
   PORT=$SNAPSHOTS LOGIN=$login request 300 DELETE / >/dev/null
 }
 
-# Fails with 9 if the node is writing another snapshot, as it does every hour.
+# snapshot [again]: fails with 9 if the node is writing another snapshot, as it does at regular intervals.
 snapshot() {
   local answer status
   answer=$(request 10 GET /health) || {
@@ -44,8 +45,10 @@ snapshot() {
   [[ $status != 9 ]] || return 9
   clean
   # The error is Raft's status: "OK" means that only the copy failed.
-  [[ $answer != *'"error":"OK"'* ]] || abort "$NODE could not copy its snapshot"
-  return 1
+  [[ $answer == *'"error":"OK"'* ]] || return 1
+  [ $# -eq 0 ] || abort "$NODE could not copy its snapshot"
+  # The node's next regular snapshot may have deleted the files during the copy. A copy that starts now has a whole interval.
+  snapshot again
 }
 
 for host in $HOSTS; do

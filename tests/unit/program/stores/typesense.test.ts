@@ -19,10 +19,20 @@ const podOf = (input: Input) =>
 describe("a single node", () => {
   test("has the specification's arguments, and gets its key only from the environment", () => {
     const { args, env, ports } = podOf({}).container;
-    expect(args).toEqual(["--data-dir=/data", "--api-port=8108", "--enable-cors"]);
+    expect(args?.slice(0, 3)).toEqual(["--data-dir=/data", "--api-port=8108", "--enable-cors"]);
     expect(env).toEqual({ TYPESENSE_API_KEY: { secret: "nx-typesense-secret", key: "TYPESENSE_API_KEY" } });
     expect(ports).toEqual({ http: 8108 });
   });
+});
+
+test.each([
+  ["512Mi", 60],
+  ["2Gi", 60],
+  ["3Gi", 120],
+  ["32Gi", 960],
+])("a node with %s of memory takes a snapshot every %d seconds", (memory, seconds) => {
+  const { args } = podOf({ resources: { limits: { memory } } }).container;
+  expect(args?.slice(3)).toEqual([`--snapshot-interval-seconds=${seconds}`]);
 });
 
 describe("several nodes", () => {

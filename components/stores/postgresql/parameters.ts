@@ -1,5 +1,6 @@
 import type { PostgresqlSettings } from "../../settings/index.ts";
 import { walReaders } from "../../settings/postgresql-parameters.ts";
+import { checksum } from "../../kubernetes/objects/config-files.ts";
 import { literal } from "../../kubernetes/objects/pod.ts";
 
 /**
@@ -62,6 +63,15 @@ export const declaredParameters = ({ parameters }: PostgresqlSettings): Readonly
 /** The others, which become defaults of all roles: in a server's configuration they would also end the layer's own sessions. */
 export const declaredTimeouts = ({ parameters }: PostgresqlSettings): Readonly<Record<string, string>> =>
   Object.fromEntries(Object.entries(parameters).filter(isTimeout));
+
+/**
+ * A digest of the output formats in `postgresql.parameters`; undefined if there are none. PgBouncer takes them from its first server
+ * connection and sets them for every client until it restarts, so a change must replace the poolers' pods.
+ */
+export function formatsChecksum({ parameters: { datestyle, intervalstyle } }: PostgresqlSettings): string | undefined {
+  if (datestyle === undefined && intervalstyle === undefined) return undefined;
+  return checksum({ formats: JSON.stringify({ datestyle, intervalstyle }) });
+}
 
 /** `shared_preload_libraries` by CloudNativePG's rule: one of its parameters loads a library. */
 export const preloadedLibraries = ({ parameters }: PostgresqlSettings): string =>

@@ -121,4 +121,15 @@ export function describeServerParameters(restart: string, sql: (statements: stri
     await eventually(async () => expect(await asApplication(...statements)).toEqual([["0"], [1]]));
     expect(await servers()).toEqual(before);
   });
+
+  test("a new output format reaches the clients of the poolers, and so does its removal", async () => {
+    const format = (style: string) =>
+      eventually(async () => expect(await asApplication("show intervalstyle")).toEqual([[style]]));
+    await configure("postgresql.parameters.intervalstyle", "iso_8601");
+    await pulumi(...up);
+    await format("iso_8601");
+    await unset("postgresql.parameters.intervalstyle");
+    await pulumi(...up);
+    await format("postgres");
+  });
 }

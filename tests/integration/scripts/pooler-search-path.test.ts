@@ -85,6 +85,17 @@ describe.each([
     expect(await answers({}, query)).toEqual(["off"]);
   });
 
+  test("1.26 keeps the former output format until it restarts", async () => {
+    const query = "select interval '1 day'::text";
+    await start(newer);
+    expect(as(application, `alter role ${application} set intervalstyle = iso_8601`)).toBe("");
+    primary.sql(`select pg_terminate_backend(pid, 10000) from pg_stat_activity where usename = '${application}'`);
+    expect(await eventually(() => answers({}, query), { interval: 0.2 })).toEqual(["1 day"]);
+    await pod.remove();
+    await start(newer);
+    expect(await answers({}, query)).toEqual(["P1D"]);
+  });
+
   test("1.26 would read both schemas with the configuration of an older version", async () => {
     await start(newer, { configuredFor: older });
     expect(await answers(asParameter)).toEqual(["public", "sale"]);

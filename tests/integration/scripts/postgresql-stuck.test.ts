@@ -140,6 +140,28 @@ describe("a replica", () => {
   });
 });
 
+test("a replica that answers but no longer streams is named, with the command that replaces it", async () => {
+  // The operator lists the slot of each replica.
+  primary.sql("select pg_create_physical_replication_slot('_cnpg_nx_postgresql_2')");
+  primary.sql("alter system set synchronized_standby_slots = '_cnpg_nx_postgresql_2'");
+  primary.sql("select pg_reload_conf()");
+  expect(linesOf("replica-not-streaming", operatedCheck())).toEqual([]);
+
+  // A stopped receiver leaves the replica's queries unaffected, and the primary gives up on it.
+  const receiver = Number(replica.sql("select pid from pg_stat_wal_receiver"));
+  process.kill(receiver, "SIGSTOP");
+  try {
+    primary.sql("select pg_terminate_backend(pid, 10000) from pg_stat_replication");
+    const [output = ""] = linesOf("replica-not-streaming", operatedCheck());
+    expect(replica.sql("select 1")).toBe("1");
+    expect(output).toContain(" nx-postgresql-2 does not stream.");
+    expect(commandsIn({ code: 1, output })[0]).toBe("kubectl delete pvc,pod nx-postgresql-2 --namespace nx-persistent");
+  } finally {
+    process.kill(receiver, "SIGCONT");
+  }
+  await soon(() => expect(linesOf("replica-not-streaming", operatedCheck())).toEqual([]));
+});
+
 test("a server that does not answer is one failure", async () => {
   await replica.stop();
   expect(check(replica).output).toMatch(/^failure: \[postgresql-unhealthy\] \S+ does not answer: [^\n]*\n$/);

@@ -47,6 +47,7 @@ test.each([
   "core/v1:Secret nx-typesense-keys",
   "core/v1:Secret nx-typesense-secret",
   "apps/v1:StatefulSet nx-typesense",
+  "apps/v1:Deployment nx-pgbouncer",
   "batch/v1:Job nx-postgresql-logins",
   "batch/v1:Job nx-kafka-scram-init",
 ])("in a rotation, %s waits for no workload", (resource) => {

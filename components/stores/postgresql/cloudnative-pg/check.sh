@@ -21,12 +21,22 @@ if [ "$streaming" -lt $((servers - 1)) ]; then
   failover=
   [ "$synchronous" -eq 0 ] || [ $((streaming + synchronous)) -ge "$servers" ] ||
     failover=" Until more do, none takes over from a lost primary."
-  failure replica-not-streaming "$streaming of $((servers - 1)) replicas stream from the primary.$failover A server comes back when its node does;" \
+  # The operator lists a slot for each replica, and names it after the pod. It keeps a replica Ready that has stopped streaming.
+  silent=$(ask "select pod from unnest(string_to_array(current_setting('synchronized_standby_slots'), ',')) as slot,
+                       replace(substr(slot, 7), '_', '-') as pod
+                 where pod not in (select application_name from pg_stat_replication where usename = 'streaming_replica' and state = 'streaming')
+                 order by 1")
+  named=
+  for replica in $silent; do
+    named="$named $replica does not stream. If that lasts although its pod is Ready, it answers with old data. Replace it: kubectl delete"
+    named="$named pvc,pod $replica --namespace nx-persistent."
+  done
+  failure replica-not-streaming "$streaming of $((servers - 1)) replicas stream from the primary.$failover$named A server comes back when its node does;" \
     "if the node is lost for good, or the operator has fenced the server, see docs/production.md, \"Replace a server\". Find it: $pods"
 fi
 
-# The operator names the slot of a replica after its pod. Debezium gets only what all of these slots have passed. The watchdog
-# advances those of absent replicas, which resets inactive_since.
+# Debezium gets only what all of the replicas' slots have passed. The watchdog advances those of absent replicas, which resets
+# inactive_since.
 absent=$(ask "select replace(substr(slot_name, 7), '_', '-') from pg_replication_slots
                where slot_name = any (string_to_array(current_setting('synchronized_standby_slots'), ','))
                  and inactive_since < now() - interval '30 seconds' and coalesce(restart_lsn < pg_current_wal_lsn(), true)

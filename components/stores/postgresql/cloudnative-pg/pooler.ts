@@ -26,6 +26,8 @@ export interface PoolerArgs {
   readonly scripts: string;
   /** The check logs in with this Secret. */
   readonly login: string;
+  /** Digest of the servers' output formats. @default the settings have none */
+  readonly formats?: string | undefined;
 }
 
 type Sized = Pick<PoolerArgs, "poolMode" | "settings" | "rolePools">;
@@ -91,7 +93,12 @@ const parameters = ({
 
 /** PgBouncer before the primary of a cluster. */
 export function poolerSpec(args: PoolerArgs): PoolerSpec {
-  const { settings, pool, transport } = args;
+  const { settings, pool, transport, formats } = args;
+  const annotations = {
+    // The operator would not notice a new certificate, and a reload would keep open connections in clear text.
+    ...transport.serverPod?.annotations,
+    ...(formats !== undefined && { "checksum/formats": formats }),
+  };
   const { pods } = pooler(args.name);
   const tcpSocket = { port: "pgbouncer" };
   return {
@@ -103,8 +110,7 @@ export function poolerSpec(args: PoolerArgs): PoolerSpec {
     template: {
       metadata: {
         labels: { "app.kubernetes.io/part-of": commonLabels["app.kubernetes.io/part-of"] },
-        // The operator would not notice a new certificate, and a reload would keep open connections in clear text.
-        ...(transport.serverPod && { annotations: transport.serverPod.annotations }),
+        ...(Object.keys(annotations).length > 0 && { annotations }),
       },
       spec: {
         enableServiceLinks: false,

@@ -10,7 +10,7 @@ import { configMap, disruptionBudget, metadataOf, opaqueSecret } from "../../../
 import { service } from "../../../kubernetes/objects/service.ts";
 import { RoleSecret } from "../../common/passwords/role-secret.ts";
 import { database, roles } from "../names.ts";
-import { timezone } from "../parameters.ts";
+import { formatsChecksum, timezone } from "../parameters.ts";
 import { problemFiles, sequenceUseFiles } from "../problems/files.ts";
 import { postgresqlTransport, type PostgresqlTransport } from "../transport.ts";
 import type { StoreContext } from "../../common/context.ts";
@@ -214,6 +214,7 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       pool: pools.stateful,
       transport: this.transport,
       login: this.app.secretName,
+      formats: formatsChecksum(settings.postgresql),
     };
     const made = operatorObject<PoolerSpec>("Pooler", name, poolerSpec({ ...common, scripts: scriptsName }), {
       parent: this,

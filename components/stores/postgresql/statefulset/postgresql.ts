@@ -14,7 +14,7 @@ import { service } from "../../../kubernetes/objects/service.ts";
 import { statefulSet, type StatefulSetArgs } from "../../../kubernetes/objects/stateful-set.ts";
 import { RoleSecret } from "../../common/passwords/role-secret.ts";
 import { database, roles } from "../names.ts";
-import { timezone } from "../parameters.ts";
+import { formatsChecksum, timezone } from "../parameters.ts";
 import type { StoreContext } from "../../common/context.ts";
 import { unloggedSession } from "../../common/sql-job.ts";
 import { problemFiles } from "../problems/files.ts";
@@ -168,6 +168,9 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
         roles: { superuser: this.superuser, app: this.app },
         transport: this.transport,
         ...(metrics && { metrics }),
+        formats: formatsChecksum(settings),
+        primary: this.primaryReady,
+        observed: args.observed,
       },
       // The pooler used to belong to the layer itself.
       { ...own, aliases: [{ parent: opts?.parent ?? pulumi.rootStackResource }] },

@@ -5,6 +5,7 @@ import { refuseShrinking } from "../../../../components/kubernetes/objects/volum
 import { poolerSpec } from "../../../../components/stores/postgresql/cloudnative-pg/pooler.ts";
 import { pendingWork } from "../../../../components/stores/postgresql/cloudnative-pg/state.ts";
 import { readSettings } from "../../../../components/settings/index.ts";
+import { formatsChecksum } from "../../../../components/stores/postgresql/parameters.ts";
 import { postgresqlTransport } from "../../../../components/stores/postgresql/transport.ts";
 
 const settings = (postgresql: object = {}) =>
@@ -99,6 +100,23 @@ test("poolers in session mode keep a server connection for each client, up to th
     poolerSpec({ ...common, login: "l", poolMode, transport: postgresqlTransport(undefined) }).pgbouncer.parameters;
   expect(parametersIn("session")).toMatchObject({ default_pool_size: "10", max_db_connections: "10" });
   expect(parametersIn("transaction")).toMatchObject({ default_pool_size: "20", max_user_connections: "30" });
+});
+
+test("the poolers' pods change with the output formats, and with no other parameter", () => {
+  const templateWith = (parameters: object) => {
+    const { pgbouncer, nodePools, postgresql } = settings({ parameters });
+    const common = { name: "p", cluster: "c", image: "i:1", scripts: "s", login: "l", poolMode: "session" } as const;
+    const [transport, formats] = [postgresqlTransport(undefined), formatsChecksum(postgresql)];
+    return JSON.stringify(
+      poolerSpec({ ...common, settings: pgbouncer, pool: nodePools.stateful, transport, formats }).template,
+    );
+  };
+  const different = [{}, { datestyle: "iso" }, { datestyle: "german" }, { intervalstyle: "iso_8601" }].map(
+    templateWith,
+  );
+  expect(new Set(different).size).toBe(different.length);
+  expect(templateWith({ max_wal_size: "1GB" })).toBe(templateWith({}));
+  expect(templateWith({})).not.toContain("annotations");
 });
 
 describe("refused", () => {

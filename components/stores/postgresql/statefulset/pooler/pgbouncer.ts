@@ -7,6 +7,8 @@ import { checksum, readFiles } from "../../../../kubernetes/objects/config-files
 import { configMap, disruptionBudget, metadataOf } from "../../../../kubernetes/objects/objects.ts";
 import { restrictedPod } from "../../../../kubernetes/objects/pod.ts";
 import { service } from "../../../../kubernetes/objects/service.ts";
+import { observedObject } from "../../../../kubernetes/update/observed.ts";
+import type { ObservedObjects } from "../../../../kubernetes/update/repairs.ts";
 import type { RoleSecret } from "../../../common/passwords/role-secret.ts";
 import { database, sessionDatabase } from "../../names.ts";
 import type { PostgresqlTransport } from "../../transport.ts";
@@ -24,6 +26,10 @@ export interface PgBouncerArgs {
   readonly transport: PostgresqlTransport;
   /** Login that can read the pooler's statistics. @default none */
   readonly metrics?: RoleSecret;
+  /** Digest of the servers' output formats; undefined if the settings have none. */
+  readonly formats: string | undefined;
+  readonly primary: pulumi.Resource;
+  readonly observed: ObservedObjects;
 }
 
 /**
@@ -36,7 +42,7 @@ export class PgBouncer extends pulumi.ComponentResource {
 
   constructor(name: string, args: PgBouncerArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:PgBouncer", name, {}, opts);
-    const { settings, image, pool, roles, metrics, transport } = args;
+    const { settings, image, pool, roles, metrics, transport, formats } = args;
     const own = { parent: this };
     const metadata = metadataOf(pgbouncer.name, pgbouncer);
 
@@ -68,8 +74,13 @@ export class PgBouncer extends pulumi.ComponentResource {
         superuser: roles.superuser.checksum,
         app: roles.app.checksum,
         ...(metrics && { metrics: metrics.checksum }),
+        ...(formats !== undefined && { formats }),
       },
     });
+    // A pod that started before the primary has the new formats would keep the former ones. Other changes, such as a new password,
+    // must not wait for the primary.
+    const running = observedObject(args.observed, "Deployment", pgbouncer.name)?.spec?.template?.metadata?.annotations;
+    const first = running?.["checksum/formats"] === formats ? [] : [args.primary];
     new k8s.apps.v1.Deployment(
       name,
       {
@@ -85,7 +96,7 @@ export class PgBouncer extends pulumi.ComponentResource {
       },
       {
         ...own,
-        dependsOn: [config, roles.superuser, roles.app, ...(metrics ? [metrics] : [])],
+        dependsOn: [config, roles.superuser, roles.app, ...(metrics ? [metrics] : []), ...first],
       },
     );
     service(pgbouncer.name, { endpoint: pgbouncer, ports: { pgbouncer: pgbouncer.port } }, own);

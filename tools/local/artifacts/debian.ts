@@ -59,7 +59,7 @@ export async function unpack(log: PhaseLog, cacheDir: string, target: string, se
   });
 
   log.note(`unpacking ${archives.length} packages`);
-  for (const directory of MERGED_DIRECTORIES) {
+  for (const directory of MERGED_DIRECTORIES.filter((name) => !existsSync(path.join(target, name)))) {
     await mkdir(path.join(target, "usr", directory), { recursive: true });
     await symlink(`usr/${directory}`, path.join(target, directory));
   }

@@ -13,6 +13,8 @@ import { copySource, sourceDigest, sourcePath } from "./sources.ts";
 /** Definition of a root file system, in order of assembly. Keys of records are absolute paths in it. */
 export interface RootFilesystem {
   readonly debian?: PackageSet;
+  /** Libraries of an earlier Debian release, for programs that another container copies into this one. */
+  readonly olderLibraries?: PackageSet;
   /** Go binaries: path to name of the command. */
   readonly binaries?: Readonly<Record<string, string>>;
   /** Dependencies (JARs) of Maven projects: directory to pom.xml in `tools/local/images`. */
@@ -68,7 +70,7 @@ export async function assemble(
 ): Promise<void> {
   const { debian, binaries = {}, maven = {}, npm = {}, pip = {}, conda = {}, copies = {}, removals = [] } = filesystem;
   const { users = [], directories = {}, files = {}, links = {}, setup = [] } = filesystem;
-  if (debian) await unpack(log, cacheDir, root, debian);
+  for (const set of [debian, filesystem.olderLibraries]) if (set) await unpack(log, cacheDir, root, set);
   for (const [target, command] of Object.entries(binaries)) {
     const binary = builtBinaries[command];
     if (binary === undefined) throw new Error(`no binary was built for the command ${command} (${target})`);

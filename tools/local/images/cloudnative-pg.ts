@@ -22,13 +22,13 @@ export const cloudNativePg: Image = {
 const POSTGRES_USER = { name: "postgres", uid: 26, home: "/var/lib/postgresql", shell: "/bin/sh" };
 
 /** PostgreSQL for the operator's clusters, which start it by the instance manager. */
-export const cloudNativePgPostgresql: Image = {
-  reference: "local.bana/debian-cnpg-postgresql:17",
-  upstream: "ghcr.io/cloudnative-pg/postgresql:17-standard-trixie",
+const operandOf = (major: number, suite: Suite, more: Image["filesystem"] = {}): Image => ({
+  reference: `local.bana/debian-cnpg-postgresql:${major}`,
+  upstream: `ghcr.io/cloudnative-pg/postgresql:${major}-standard-trixie`,
   filesystem: {
     debian: {
-      suite: "trixie",
-      packages: [...SHELL, "findutils", "postgresql-17", "tzdata"],
+      suite,
+      packages: [...SHELL, "findutils", `postgresql-${major}`, "tzdata"],
       // Only Debian's excluded scripts need them.
       onlyPaths: { passwd: [], procps: [], "sysvinit-utils": [], "util-linux": [] },
       excludes: POSTGRESQL_EXCLUDES,
@@ -38,10 +38,21 @@ export const cloudNativePgPostgresql: Image = {
       "/var/lib/postgresql": { mode: 0o1777, owner: POSTGRES_USER.uid },
       "/var/run/postgresql": { mode: 0o3777, owner: POSTGRES_USER.uid },
     },
-    links: { ...postgresqlPrograms(17), "/usr/bin/awk": "mawk" },
+    links: { ...postgresqlPrograms(major), "/usr/bin/awk": "mawk" },
+    ...more,
   },
   config: { user: "26", command: ["postgres"], env: { PATH, LANG: "C.UTF-8" } },
-};
+});
+
+export const cloudNativePgPostgresql = operandOf(17, "trixie");
+
+/**
+ * The target of the tests' major upgrade. The operator's upgrade Job runs the programs of 17 in this image. Upstream builds both
+ * versions on one Debian release, but each release's own archive has only one, so this image adds the libraries that only 17 needs.
+ */
+export const nextCloudNativePgPostgresql = operandOf(18, "forky", {
+  olderLibraries: { suite: "trixie", packages: ["libicu76", "liblzma5", "libxml2"], onlyNamed: true },
+});
 
 /** uid of the upstream image; the operator's pooler pods run with it. */
 const PGBOUNCER_USER = { name: "pgbouncer", uid: 998, home: "/", shell: "/bin/sh" };

@@ -1,19 +1,13 @@
 /** The way to today's versions, as docs/versions.md describes it. */
-import { join } from "node:path";
-import { screenReporter } from "../../tools/launcher/terminal/report.ts";
-import { buildImages } from "../../tools/local/artifacts/artifacts.ts";
 import { newestImages } from "../../tools/local/images/newest.ts";
-import { readSpec } from "../../tools/local/node/spec.ts";
-import { importImages } from "../../tools/local/startup.ts";
-import { pidOf } from "../../tools/local/workers.ts";
 import { type ChangeEvent, debezium, removeApplication, start, startApplication, workerGet } from "./support/cdc.ts";
 import { eventually } from "../support/eventually.ts";
+import { addImages } from "./support/images.ts";
 import { exec, kubectl } from "./support/kubernetes.ts";
 import { launch } from "./support/launcher.ts";
 import { Writers } from "./support/nodes/writers.ts";
 import { primary, sql } from "./support/postgresql.ts";
 import { redisCli, redisPod } from "./support/redis.ts";
-import { session } from "./support/session.ts";
 import { configure, planned, pulumi } from "./support/stack.ts";
 
 const onPrimary = (statements: string) => sql(primary, statements);
@@ -25,12 +19,7 @@ async function expectWhole(writers: Writers): Promise<void> {
   expect(await planned()).toEqual([]);
 }
 
-beforeAll(async () => {
-  const node = readSpec(session().stateDir);
-  const report = screenReporter(join(session().checkout, ".state", "logs"));
-  const archives = await buildImages({ cacheDir: node.cacheDir, report }, Object.values(newestImages));
-  await importImages(report, pidOf(node), archives, "Importing the newest images");
-});
+beforeAll(() => addImages(...Object.values(newestImages)));
 
 describe("a running layer", () => {
   const writers = new Writers(onPrimary);

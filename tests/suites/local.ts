@@ -126,6 +126,13 @@ export const localSuites: readonly Suite[] = [
     covers: ["components/settings/images.ts", "docs/versions.md"],
   },
   {
+    name: "local-major",
+    stack: "local",
+    startsEmpty: true,
+    files: ["move-postgresql"],
+    covers: ["docs/move-postgresql.md"],
+  },
+  {
     name: "local-tls",
     minutes: 26,
     stack: "local",

@@ -34,6 +34,15 @@ export const productionSuites: readonly Suite[] = [
     covers: ["components/stores/postgresql/cloudnative-pg", "components/stores/common/object-store"],
   },
   {
+    name: "production-move",
+    stack: "local-production",
+    startsEmpty: true,
+    // Leaves connections for a client and the search workers.
+    settings: { ...fewOtherPods, "pgbouncer.maxDatabaseConnections": 21 },
+    files: production("move-postgresql"),
+    covers: ["docs/move-postgresql.md", "components/kubernetes/objects/implementation-marker.ts"],
+  },
+  {
     name: "production-drill",
     minutes: 32,
     stack: "local-production",

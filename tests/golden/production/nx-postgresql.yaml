@@ -206,7 +206,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     staging: components/stores/postgresql/statefulset/bootstrap.sql ccb5eb347f5b
   data.check.sh:
     staging: components/stores/postgresql/statefulset/check.sh 1dd8d838c668
-    other: components/stores/postgresql/cloudnative-pg/check.sh b5983b0a4dd6
+    other: components/stores/postgresql/cloudnative-pg/check.sh d8ea22672248
   data.common.sh:
     staging: components/stores/postgresql/statefulset/common.sh 7b59bff3a7e4
     other: components/stores/postgresql/cloudnative-pg/common.sh 96108e08efa3

@@ -19,17 +19,18 @@ export interface Started {
 
 /** Runs programs in an image of the embedded cluster, on this machine's network and with a /tmp of their own. */
 export class Container {
-  readonly #tmp = mkdtempSync(path.join(tmpdir(), "bana-container-"));
+  readonly #tmp: string;
   readonly #children = new Map<ChildProcess, Promise<unknown>>();
   readonly #image: Image;
   readonly #root: string;
 
-  private constructor(image: Image, root: string) {
-    [this.#image, this.#root] = [image, root];
+  private constructor(image: Image, root: string, tmp = mkdtempSync(path.join(tmpdir(), "bana-container-"))) {
+    [this.#image, this.#root, this.#tmp] = [image, root, tmp];
     chmodSync(this.#tmp, 0o1777);
   }
 
-  static async of(image: Image): Promise<Container> {
+  /** @param beside another container of the same pod, whose /tmp this one shares */
+  static async of(image: Image, beside?: Container): Promise<Container> {
     const [{ filesystem, reference }, cacheDir] = [image, cacheDirectory()];
     const log = { path: "/dev/null", note: () => undefined, progress: () => undefined };
     const root = await cached({
@@ -41,7 +42,7 @@ export class Container {
         writeFileSync(path.join(directory, "etc/hosts"), "127.0.0.1 localhost\n");
       },
     });
-    return new Container(image, root);
+    return new Container(image, root, beside && beside.#tmp);
   }
 
   /** Gives /tmp/FOLDER exactly these files. */
@@ -81,6 +82,6 @@ export class Container {
   async remove(): Promise<void> {
     for (const child of this.#children.keys()) child.kill("SIGKILL");
     await Promise.all(this.#children.values());
-    rmSync(this.#tmp, { recursive: true });
+    rmSync(this.#tmp, { recursive: true, force: true });
   }
 }

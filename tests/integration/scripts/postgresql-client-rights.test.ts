@@ -1,7 +1,5 @@
 /** A client's rights, while the application's migrations and further updates run. */
 import { beforeAll, beforeEach, expect, test } from "@jest/globals";
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import { blocksOf } from "../../support/page.ts";
 import { application, database, reconciledPrimary, reports } from "./reconciled.ts";
 
@@ -174,22 +172,4 @@ test("the page's statements close what PUBLIC gives, and the application keeps i
     expect(as("reports", use)).toContain("permission denied");
     expect(as(application, use)).not.toContain("ERROR");
   }
-});
-
-test("docs/move-postgresql.md locks it out, and its rights survive the dump of the whole database", () => {
-  const page = readFileSync(path.resolve(import.meta.dirname, "../../../docs/move-postgresql.md"), "utf8");
-  // Without the wait for Debezium.
-  const [omitted = "", lockOut = ""] = page.match(/(?<=<<'END'\n).*?(?=do \$\$|END)/gs) ?? [];
-  const shell = (command: string, text = "") => primary.run("env", "PGUSER=postgres", "sh", "-ec", command, text);
-  const type = (sql: string) => shell('printf %s "$0" | psql -At -v ON_ERROR_STOP=1', sql);
-  migrate("create table crm.hidden (); revoke all on crm.hidden from reports");
-  expect(type(omitted)).toEqual({ code: 0, output: expect.not.stringContaining("reports") });
-  expect(type(lockOut)).toMatchObject({ code: 0 });
-  for (const role of ["reports", application]) expect(as(role, "select")).toContain("not permitted to log in");
-
-  const move = `pg_dump --format=custom ${database} >"$0"; dropdb ${database}; pg_restore --create --exit-on-error --dbname=postgres "$0"`;
-  expect(shell(move, `${primary.volume}/dump`)).toEqual(well);
-  apply(declared);
-  expect(as("reports", "insert into crm.leads default values returning id")).toBe("1");
-  expect(rightsOn("crm.hidden")).toBe("");
 });

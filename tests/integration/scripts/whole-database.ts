@@ -52,10 +52,15 @@ export class WholeDatabase {
     succeeded(primary.script("init-primary.sh", ...options));
     primary.start("start-primary.sh", ...options);
     await primary.until(() => primary.sql("select 1") === "1");
+    await this.runJobs();
+  }
+
+  /** Runs the Jobs of capture, search and clients. With `PGPORT`, they prepare another server. */
+  async runJobs(...variables: readonly string[]): Promise<void> {
     const captured = ["CAPTURED_SCHEMAS=public sale", "CAPTURED=public sale", "PUBLICATION=nx_cdc", "SLOT=nx_debezium"];
-    succeeded(primary.job(mountCapture(), ...captured, `APP_USER=${application}`));
-    succeeded(await this.prepareSearch().result);
-    succeeded(await this.reconcile().result);
+    succeeded(this.primary.job(mountCapture(), ...captured, `APP_USER=${application}`, ...variables));
+    succeeded(await this.prepareSearch(undefined, ...variables).result);
+    succeeded(await this.reconcile(undefined, ...variables).result);
   }
 
   /** Starts the Job that gives the client `reports` this access, by schema. */
@@ -66,8 +71,16 @@ export class WholeDatabase {
   }
 
   /** Starts the Job that lets search read these relations: the listed columns, or all for null. */
-  prepareSearch(readable: object = { "sale.documents": null, "sale.products": ["kind"] }): RunningJob {
-    return this.primary.startJob("search/database/search.sql", `READABLE=${JSON.stringify(readable)}`, "CONNECTIONS=7");
+  prepareSearch(
+    readable: object = { "sale.documents": null, "sale.products": ["kind"] },
+    ...variables: readonly string[]
+  ): RunningJob {
+    return this.primary.startJob(
+      "search/database/search.sql",
+      `READABLE=${JSON.stringify(readable)}`,
+      "CONNECTIONS=7",
+      ...variables,
+    );
   }
 
   async connect(user = application): Promise<pg.Client> {

@@ -1,0 +1,18 @@
+/** A new major version on StatefulSets. */
+import { newestImages } from "../../tools/local/images/newest.ts";
+import { addImages } from "./support/images.ts";
+import { describeMove, step } from "./support/move-postgresql.ts";
+import { configure } from "./support/stack.ts";
+
+const { postgresql, debezium } = newestImages;
+
+beforeAll(async () => {
+  await addImages(postgresql, debezium);
+  await configure("images.debezium", debezium.reference);
+});
+
+describeMove({
+  choose: () => (step("6. Deploy the new servers")[1] ?? "").replace("postgres:18-alpine", postgresql.reference),
+  cleanUp: step("9. Start the applications").slice(0, 1),
+  server: /^PostgreSQL 18\./,
+});

@@ -1,0 +1,130 @@
+/** docs/move-postgresql.md as it is printed, from a protected layer on StatefulSets with a client and a search collection. */
+import { eventually } from "../../support/eventually.ts";
+import { blocksOf } from "../../support/page.ts";
+import { type ChangeEvent, type Running, start, startApplication } from "./cdc.ts";
+import { startClients } from "./clients.ts";
+import { copyEquals } from "./consumer-copy.ts";
+import { list } from "./kubernetes.ts";
+import { launch } from "./launcher.ts";
+import { pageShell } from "./page-shell.ts";
+import { hosts, type Login, passwordOf, query, secretData, tryQuery } from "./postgresql.ts";
+import { ApplicationPod } from "./application-pod.ts";
+import { declareShop, isEqual, runExample, startShop } from "./search.ts";
+import { configure, planned } from "./stack.ts";
+
+export const step = (title: string): string[] => blocksOf("docs/move-postgresql.md", title, "sh");
+const [functions = "", prepare = ""] = step("1. Prepare");
+const paste = pageShell(functions);
+
+const client = { namespace: "nx-backend", name: "move-client" };
+const user = "nx_seller_operator";
+const application = async (): Promise<Login> => ({ host: hosts.pgbouncer, user, password: await passwordOf(user) });
+const byHand: Login = { host: hosts.pgbouncer, user: "Made by hand", password: "kept" };
+const asApplication = async (statements: string) => query(client, await application(), statements);
+const sql = async (statements: string) =>
+  (
+    await paste(`postgresql psql -U postgres -d nx_seller_core -qAt -v ON_ERROR_STOP=1 <<'END'\n${statements}\nEND`)
+  ).trim();
+const statusPasses = () => eventually(() => launch(["status"]), { timeout: 600, interval: 5 });
+const checksumIn = (output: string) => /^[0-9a-f]{64}(?= )/m.exec(output)?.[0];
+
+async function auditor(): Promise<Login> {
+  const variables = await secretData({ namespace: "nx-backend", name: "nx-client-auditor" });
+  return { host: hosts.pgbouncer, user: "auditor", password: variables["APP_ENV_POSTGRES_PASSWORD"] ?? "" };
+}
+
+/** The identities of the other stores' pods, and of all volume claims. */
+const uidsOf = async (kind: string, names: RegExp) =>
+  (await list(kind)).filter(({ metadata }) => names.test(metadata.name)).map(({ metadata }) => metadata.uid);
+const untouched = () => Promise.all([uidsOf("pods", /^nx-(redis|kafka|typesense)-\d+$/), uidsOf("pvc", /^data-/)]);
+
+interface Move {
+  /** Makes the changes to the stack file that the page leaves to its reader, and returns the page's commands that choose the new servers. */
+  readonly choose: () => string;
+  /** The commands of the last step that apply. */
+  readonly cleanUp: readonly string[];
+  /** What `version()` and `cluster_name` of the new primary look like. */
+  readonly server: RegExp;
+}
+
+/** The layer does not exist before the first test, and keeps the new servers after the last one. */
+export function describeMove({ choose, cleanUp, server }: Move): void {
+  let checksum: string | undefined;
+  let auditorBefore: Login;
+  let documents: number;
+  let events: Running<ChangeEvent> | undefined;
+  afterAll(() => events?.stop());
+
+  test("a layer on StatefulSets has data, logins and a search collection", async () => {
+    await configure("cluster.protect", "true");
+    await configure("clients.auditor.postgresql.read[0]", "public");
+    await configure("postgresql.parameters.lock_timeout", "45s");
+    await declareShop();
+    await runExample();
+    await startClients(client);
+    await asApplication(`create table public.moved (id serial primary key, note text);
+      insert into public.moved (note) select 'row ' || n from generate_series(1, 1000) n;
+      delete from public.moved where id % 10 = 0`);
+    await sql(`create role "${byHand.user}" login password '${byHand.password}'; grant select on public.moved to "${byHand.user}";
+      alter role ${user} set work_mem = '7MB'`);
+    auditorBefore = await auditor();
+    documents = await isEqual();
+    await statusPasses();
+  });
+
+  test("steps 1 and 2 lock out the writers, and can be canceled", async () => {
+    await paste(prepare, ...step("2. Stop the writers"));
+    for (const login of [await application(), auditorBefore, byHand])
+      expect((await tryQuery(client, login, "select")).code).not.toBe(0);
+    await paste(...step("Cancel the move"));
+    await eventually(() => asApplication("delete from public.moved where id = 1"));
+    await paste(...step("2. Stop the writers"));
+  });
+
+  test("steps 3 to 5 remove the servers, and keep every volume and the other stores", async () => {
+    const before = await untouched();
+    const printed = await paste(...step("3. Delete Debezium's offsets"), ...step("4. Dump the database"));
+    expect(printed).toContain("The dump is complete.");
+    checksum = checksumIn(printed);
+    expect(checksum).toBeDefined();
+    await paste(...step("5. Remove the old servers"));
+    expect(await uidsOf("statefulsets", /^nx-postgresql/)).toEqual([]);
+    expect(await untouched()).toEqual(before);
+  });
+
+  test("steps 6 and 7 restore the same content into new servers", async () => {
+    await paste(choose(), step("6. Deploy the new servers").at(-1) ?? "");
+    expect(await sql("select version(), current_setting('cluster_name')")).toMatch(server);
+    expect(checksumIn(await paste(...step("7. Restore the dump")))).toBe(checksum);
+  });
+
+  test("after steps 8 and 9, status passes and nothing is left to update", async () => {
+    await paste(...step("8. Start Debezium"));
+    await statusPasses();
+    await paste(...cleanUp);
+    expect(await planned()).toEqual([]);
+  });
+
+  test("every login has its rights and settings, and sequences continue", async () => {
+    const settings = "select current_setting('work_mem'), current_setting('lock_timeout')";
+    await eventually(async () => expect(await asApplication(settings)).toBe("7MB|45s"), { timeout: 120 });
+    expect(await asApplication("insert into public.moved (note) values ('new') returning id")).toBe("1001");
+    expect(await auditor()).toEqual(auditorBefore);
+    for (const login of [auditorBefore, byHand]) {
+      expect(await query(client, login, "select count(*) from public.moved")).toBe("900");
+      expect((await tryQuery(client, login, "delete from public.moved")).stderr).toContain("permission denied");
+    }
+  });
+
+  test("a consumer's copy and the search collection follow the new database", async () => {
+    await asApplication(`update public.moved set note = 'changed' where id = 2; delete from public.moved where id = 3;
+      insert into sale.products (title, price) values ('after the move', 1)`);
+    await startApplication();
+    events = start("follow", "nx_seller_core.public.moved");
+    await copyEquals(events, "public.moved", sql);
+    // The shop's pod still has the application's former password.
+    await new ApplicationPod("shop", "search.mjs").remove();
+    await startShop();
+    expect(await isEqual()).toBe(documents + 1);
+  });
+}

@@ -1,0 +1,73 @@
+/** A server in an image of CloudNativePG, and the commands of a page as `kubectl exec` would run them there. */
+import { eventually } from "../../support/eventually.ts";
+import type { CommandResult } from "../../support/servers/server.ts";
+import type { Container, Started } from "./container.ts";
+import { succeeded, type WholeDatabase } from "./whole-database.ts";
+
+const kubectl = 'kubectl() { while [ "$1" != -- ]; do shift; done; shift; "$@"; }';
+
+export class Operand {
+  readonly #container: Container;
+  readonly #port: number;
+  #server?: Started;
+
+  /** @param port of the server that the commands reach, which another container may run */
+  constructor(container: Container, port: number) {
+    [this.#container, this.#port] = [container, port];
+  }
+
+  try(...blocks: readonly string[]): Promise<CommandResult> {
+    const withoutCluster = blocks.join("\n").replaceAll(/^(pulumi|npm) .*/gm, "");
+    const login = { PGHOST: "127.0.0.1", PGPORT: String(this.#port), PGUSER: "postgres", PGPASSWORD: "postgres-first" };
+    return this.#container.run(["sh", "-ec", `cd /tmp; ${kubectl}\n${withoutCluster}`], login);
+  }
+
+  /** Resolves with the output, and throws if a command fails. */
+  async paste(...blocks: readonly string[]): Promise<string> {
+    const result = await this.try(...blocks);
+    succeeded(result);
+    return result.output.trim();
+  }
+
+  sql(statements: string, user = "postgres"): Promise<string> {
+    return this.paste(`psql -XAtq -v ON_ERROR_STOP=1 -U '${user}' -d nx_seller_core <<'END'\n${statements}\nEND`);
+  }
+
+  /** Starts the server of a data directory in /tmp. It trusts every login. */
+  async start(folder: string, ...parameters: readonly string[]): Promise<void> {
+    await this.paste(`printf 'local all all trust\\nhost all all all trust\\n' >${folder}/pg_hba.conf`);
+    const own = [
+      `port=${this.#port}`,
+      "listen_addresses=127.0.0.1",
+      "unix_socket_directories=/tmp",
+      "wal_level=logical",
+      "fsync=off",
+    ];
+    const options = [...own, "shared_preload_libraries=pg_stat_statements", ...parameters].flatMap((each) => [
+      "-c",
+      each,
+    ]);
+    const server = this.#container.start(["postgres", "-D", `/tmp/${folder}`, ...options]);
+    this.#server = server;
+    await eventually(async () => {
+      if ((await this.try("pg_isready")).code !== 0) throw new Error(server.output());
+    });
+  }
+
+  async stop(): Promise<void> {
+    await this.#server?.stop();
+  }
+}
+
+/** Runs a script that waits for Debezium, and confirms changes in Debezium's place until the script has ended. */
+export async function withReader<Result>({ primary }: WholeDatabase, script: Promise<Result>): Promise<Result> {
+  let hasEnded = false;
+  const end = () => (hasEnded = true);
+  script.then(end, end);
+  await eventually(() => {
+    primary.sql("insert into debezium.heartbeat default values on conflict (id) do update set at = now()");
+    primary.sql("select pg_replication_slot_advance('nx_debezium', pg_current_wal_flush_lsn())");
+    return hasEnded;
+  });
+  return script;
+}

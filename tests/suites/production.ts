@@ -1,4 +1,4 @@
-import { fewerReplicas, fewOtherPods, forWriters } from "./settings.ts";
+import { fewerReplicas, fewOtherPods, forLedger, forWriters } from "./settings.ts";
 import { ofClients, ofParameters, ofTls, type Suite } from "./suite.ts";
 
 const production = (...files: readonly string[]) => files.map((file) => `production/${file}`);
@@ -78,6 +78,21 @@ export const productionSuites: readonly Suite[] = [
     settings: { ...fewOtherPods, "debezium.workers": 2 },
     files: production("cdc-completeness"),
     covers: ["components/stores/debezium", "docs/events.md"],
+  },
+  {
+    name: "production-chaos",
+    stack: "local-production",
+    // The test then deploys that release, which must not find a newer layer.
+    startsEmpty: Boolean(process.env["BANA_FAULT_RELEASE"]),
+    settings: { ...forWriters, ...forLedger },
+    files: production("overlapping-faults"),
+    covers: [
+      "components/stores/debezium",
+      "components/stores/search",
+      "components/stores/typesense",
+      "components/stores/postgresql/cloudnative-pg",
+      "docs/events.md",
+    ],
   },
   {
     name: "production-redis",

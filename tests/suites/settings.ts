@@ -23,6 +23,14 @@ export const forWriters: SettingValues = {
   "pgbouncer.defaultPoolSize": 16,
 };
 
+/** The search collection of tests/e2e/support/faults/ledger.mjs. */
+export const forLedger: SettingValues = {
+  "search.collections.items.documents": "public.item_documents",
+  "search.collections.items.fields[0].name": "version",
+  "search.collections.items.fields[0].type": "int32",
+  'search.collections.items.changes["public.items"]': "id",
+};
+
 /** For tests of PostgreSQL alone, which only have to wait for the other stores' replicas. */
 export const fewOtherPods: SettingValues = {
   "redis.replicasPerMaster": 0,

@@ -88,6 +88,23 @@ export function freeze(command: RegExp): () => void {
   };
 }
 
+/** Stops the processes of all containers of a pod, but not those that replace them. Returns the function that undoes it. */
+export async function freezePod(pod: Named): Promise<() => void> {
+  const { initContainerStatuses = [], containerStatuses = [] } = (await get<Pod>("pod", pod)).status;
+  const ids = [...initContainerStatuses, ...containerStatuses].flatMap(
+    ({ containerID }) => containerID?.replace(/^.*:\/\//, "") ?? [],
+  );
+  const signalAll = (name: NodeJS.Signals) => {
+    const found = processes().filter(({ cgroups }) => ids.some((id) => cgroups.includes(id)));
+    for (const { pid } of found) signal(pid, name);
+    return found.length;
+  };
+  if (signalAll("SIGSTOP") === 0) throw new Error(`pod ${pod.name} has no process`);
+  // This stops the processes that began during the first pass.
+  signalAll("SIGSTOP");
+  return () => void signalAll("SIGCONT");
+}
+
 /** Process id of the node's first process in this machine's pid namespace. */
 export function nodeProcess(): number {
   const pid = findNode(session().stateDir);

@@ -48,6 +48,17 @@ export class Writers {
     await this.#sql(`set role nx_seller_operator;
       create table if not exists public.acknowledged (id bigint primary key);
       create or replace view public.acknowledged_documents as select id, id as number from public.acknowledged`);
+    await this.#write(variables);
+    await this.flow();
+  }
+
+  /** Like {@link restart}, but does not wait for the stores, which may be failing. */
+  async reconnect(): Promise<void> {
+    await this.remove();
+    await this.#write({});
+  }
+
+  async #write(variables: Readonly<Record<string, string>>): Promise<void> {
     await this.#pod.start(variables);
     this.#writing = this.#pod.stream(["write"], {
       onLine: (line) => {
@@ -57,7 +68,6 @@ export class Writers {
       },
       onErrorLine: (line) => (this.#lastErrors["stderr"] = `${this.#lastErrors["stderr"] ?? ""}\n${line}`.slice(-1000)),
     });
-    await this.flow();
   }
 
   /** As an application restarts, to read its variables again. What was acknowledged still counts. */

@@ -1,2 +1,13 @@
 /** Where Debezium writes its heartbeats, for a prefix of the topics of captured changes. */
 export const heartbeatTopic = (prefix: string): string => `__debezium-heartbeat.${prefix}`;
+
+/**
+ * The topic in which Kafka Connect keeps Debezium's offset. It gets a record and a marker with each transaction, and every start of a worker
+ * or task reads all of it. Kafka compacts only closed segments, so with the default size a start would read up to a week of transactions.
+ */
+export const offsetsTopic = {
+  name: "nx-debezium-offsets",
+  partitions: 5,
+  replicationFactor: 3,
+  config: { "cleanup.policy": "compact", "delete.retention.ms": "3600000", "segment.bytes": "2097152" },
+} as const;

@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { capture } from "../../components/stores/debezium/capture/pods.ts";
 import { debezium } from "../e2e/support/cdc.ts";
 import { eventually } from "../support/eventually.ts";
-import { toolOnBroker } from "../e2e/support/kafka.ts";
 import { exec } from "../e2e/support/kubernetes.ts";
 import { database, primary, sql } from "../e2e/support/postgresql.ts";
 import { containerProcess, processes } from "../e2e/support/processes.ts";
@@ -133,9 +132,20 @@ async function bareRate(end: string): Promise<number> {
   return rows / elapsed;
 }
 
+/** Counts the records in the headers of the batches, because the offsets also include the markers of transactions. */
 async function events(): Promise<number> {
-  const ends = (await toolOnBroker("get-offsets", `--topic=${topic}`)).trim().split("\n");
-  return sum(ends.map((line) => Number(line.split(":").at(-1))));
+  const files = await onBroker("sh", "-c", `ls /var/lib/kafka/data/${topic}-*/*.log`);
+  const tool = [
+    "env",
+    "-u",
+    "KAFKA_OPTS",
+    "-u",
+    "KAFKA_LOG4J_OPTS",
+    "KAFKA_HEAP_OPTS=-Xmx128m",
+    "/opt/kafka/bin/kafka-dump-log.sh",
+  ];
+  const count = `"$@" | awk '/^baseOffset: .* isControl: false/ { records += $6 } END { print records + 0 }'`;
+  return Number(await onBroker("sh", "-c", count, "sh", ...tool, "--files", files.join()));
 }
 
 async function peakMemory(): Promise<number> {

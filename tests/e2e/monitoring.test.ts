@@ -85,7 +85,7 @@ test("the signals of memory and of unread messages have series", async () => {
     async () => {
       expect(await series(`${signals.typesense.memory} > 0`)).toEqual([{ pod: "nx-typesense-0" }]);
       expect(await series('redis_instance_info{maxmemory_policy="noeviction"}')).toHaveLength(3);
-      for (const signal of [signals.kafka.withoutMembers, signals.kafka.unreadFor(30)])
+      for (const signal of [signals.kafka.withoutMembers, signals.kafka.unreadFor({ included: "", excluded: "" }, 30)])
         expect(await series(signal)).toContainEqual(expect.objectContaining({ consumergroup: "unread" }));
     },
     { timeout: 180 },

@@ -4,6 +4,7 @@
  */
 import { clusterNames } from "../../settings/postgresql-recovery.ts";
 import type { PostgresqlSettings } from "../../settings/index.ts";
+import type { EventTopics } from "../../contract/event-topics.ts";
 
 /**
  * Labels that tell the data layers of several Kubernetes clusters apart in one Prometheus or Thanos. Elsewhere metrics have
@@ -165,9 +166,16 @@ const group = `${layer}, consumergroup`;
 const readyPods = (names: string) =>
   `sum by (${layer}) (kube_pod_status_ready{${broker}, pod=~"${names}", condition="true"})`;
 
-/** The partitions in which a group has not read up to these offsets. The exporter says -1 where a group has read nothing yet. */
-const notReadUpTo = (offsets: string) =>
-  `(max by (${group}, topic, partition) (kafka_consumergroup_current_offset{${broker}} >= 0) ` +
+/** The exporter says -1 where a group has read nothing yet. */
+const committed = (topics = "") =>
+  `max by (${group}, topic, partition) (kafka_consumergroup_current_offset{${broker}${topics}} >= 0)`;
+
+/**
+ * The partitions in which a group has not read up to these offsets. In Debezium's topics, a group that has read all events may have committed
+ * the offset of the marker that ends their transaction. Skipping one offset hides no unread event, because another marker follows that event.
+ */
+const notReadUpTo = ({ included, excluded }: EventTopics, offsets: string) =>
+  `((${committed(`, topic=~"${included}", topic!~"${excluded}"`)} + 1 or ${committed()}) ` +
   `< on (${layer}, topic, partition) group_left () max by (${layer}, topic, partition) (${offsets}))`;
 
 export const kafka = {
@@ -191,11 +199,12 @@ export const kafka = {
     `unless on (${group}) changes(kafka_consumergroup_current_offset_sum{${broker}}[1d]) > 0)`,
   withoutMembers: `max by (${group}) (kafka_consumergroup_members{${broker}}) == 0`,
   /** The partitions in which a group has not read what was there so many seconds ago, of one topic or of all. */
-  unreadFor: (seconds: number, topic?: string) =>
+  unreadFor: (events: EventTopics, seconds: number, topic?: string) =>
     notReadUpTo(
+      events,
       `last_over_time(kafka_topic_partition_current_offset{${broker}${topic === undefined ? "" : `, topic="${topic}"`}}[1h] offset ${seconds}s)`,
     ),
-  deletedUnread: notReadUpTo(`kafka_topic_partition_oldest_offset{${broker}}`),
+  deletedUnread: (events: EventTopics) => notReadUpTo(events, `kafka_topic_partition_oldest_offset{${broker}}`),
   messages: `sum by (${layer}, topic) (rate(kafka_topic_partition_current_offset{${broker}}[5m]))`,
   /** Ready controllers; the first three brokers of the StatefulSet are those. */
   controllers: readyPods("nx-kafka-[012]"),

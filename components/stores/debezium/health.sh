@@ -7,7 +7,7 @@
 # POD_IP     address by which the other workers know this worker
 # CONNECTOR  name of the connector
 # STATE      folder of the files that the probes keep; it survives a restart of the container
-# LOGS       folder of the log files problems.log, columns.log, snapshot.log and pauses.log
+# LOGS       folder of the log files problems.log, offsets.log, columns.log, snapshot.log and pauses.log
 # SOCKETS    folder of the kernel's lists of connections, tcp and tcp6
 # DATABASE_PORT  port of the database, as the connector connects to it
 
@@ -36,10 +36,10 @@ failed() {
   esac
 }
 
-# Whether the connector's task runs on another worker.
+# elsewhere STATE: whether the connector's task has this state on another worker.
 elsewhere() {
   at=$(get "/connectors/$CONNECTOR/status" |
-    sed -n 's/.*"tasks":\[{"id":0,"state":"[A-Z_]*","worker_id":"\([^"]*\)".*/\1/p')
+    sed -n 's/.*"tasks":\[{"id":0,"state":"'"$1"'","worker_id":"\([^"]*\)".*/\1/p')
   case $at in
     '' | "$POD_IP":*) return 1 ;;
   esac
@@ -54,19 +54,17 @@ cut_off() {
     "$SOCKETS/tcp" "$SOCKETS/tcp6"
 }
 
-# Prints the committed offset, or nothing if the worker does not know it. A snapshot commits the same offset for all rows of a table, so the
-# row count in the snapshot's log also counts as progress. Only the worker that runs the task has that log.
+# Prints a text that changes with every progress, or nothing if the worker knows of none. The committed offset comes from the log, because
+# Kafka Connect would answer a request for it by logging in to Kafka and reading the whole topic of the offsets. A snapshot commits the same
+# offset for all rows of a table, so its row count is progress too. Only the worker that runs the task has these logs, so only that worker
+# reports a stall of a running task.
 mark() {
-  offsets=$(get "/connectors/$CONNECTOR/offsets")
-  case $offsets in
-    '{"offsets":'*) ;;
-    *) return 0 ;;
-  esac
-  rows=$(tail -n 1 "$LOGS/snapshot.log" 2>/dev/null) || true
-  case $offsets in
-    *'"snapshot'*) ! elsewhere || rows=$(date +%s) ;;
-  esac
-  printf '%s %s\n' "$offsets" "$rows"
+  if elsewhere RUNNING; then
+    date +%s
+  else
+    grep -s '^Committing offset' "$LOGS/offsets.log" | tail -n 1
+    tail -n 1 "$LOGS/snapshot.log" 2>/dev/null || true
+  fi
 }
 
 # Seconds since the last progress, or since the pod's first probe.

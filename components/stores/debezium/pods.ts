@@ -13,6 +13,7 @@ import {
   type PodArgs,
 } from "../../kubernetes/objects/pod.ts";
 import { tlsFiles } from "../../contract/tls.ts";
+import { offsetsTopic } from "../../contract/topics.ts";
 import { asProperties, truststore } from "../../contract/kafka-properties.ts";
 import { capture, heartbeat } from "./capture/pods.ts";
 import { debezium, registration } from "./endpoint.ts";
@@ -38,6 +39,20 @@ const kafka = `${credentials}/kafka`;
 /** A reference that the worker's config provider resolves at run time. */
 const secret = (folder: string, key: string) => `\${secret:${folder}:${key}}`;
 
+/**
+ * One event that Kafka refuses aborts its whole transaction, so the task can skip bad events only without transactions. `status` reports a
+ * gap for that time anyway.
+ */
+const isFenced = ({ badEvents }: DebeziumSettings) => badEvents !== "skip";
+
+const offsetStorage = Object.entries({
+  topic: offsetsTopic.name,
+  "replication.factor": offsetsTopic.replicationFactor,
+  partitions: offsetsTopic.partitions,
+  "delete.retention.ms": offsetsTopic.config["delete.retention.ms"],
+  "segment.bytes": offsetsTopic.config["segment.bytes"],
+}).map(([key, value]) => `offset.storage.${key}=${value}`);
+
 /** Renders connect-distributed.properties. */
 export const workerProperties = (
   template: string,
@@ -56,8 +71,10 @@ export const workerProperties = (
     protocol: tlsBootstrapServers ? "SASL_SSL" : "SASL_PLAINTEXT",
     compression: settings.compression,
     credentials,
+    fencing: isFenced(settings) ? "enabled" : "preparing",
     login: secret(kafka, "sasl.jaas.config"),
     mechanism: saslMechanism,
+    offsetStorage: offsetStorage.join("\n"),
     port: debezium.port,
     producerBytes,
     requestBytes,
@@ -140,6 +157,10 @@ export const connectorConfig = (
     "topic.creation.default.replication.factor": "3",
     "topic.creation.default.partitions": String(settings.topicPartitions),
     "topic.creation.default.compression.type": "producer",
+    // Most consumers see an event only when its transaction has committed. By default, each poll would be a transaction, up to twenty a
+    // second. A snapshot or a large transaction of PostgreSQL spans many of Kafka's, so it cannot run into their timeout.
+    "transaction.boundary": "interval",
+    "transaction.boundary.interval.ms": "250",
     ...(settings.badEvents === "skip" && skipBadEvents),
     // By default, Debezium waits up to 500 ms for the WAL, and again for its own queue. Those waits would also delay each chunk of an
     // incremental snapshot.

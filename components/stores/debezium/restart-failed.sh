@@ -5,8 +5,9 @@ set -eu
 . "$(dirname "$0")/health.sh"
 
 failed || exit 0
-# If another worker runs the task, that worker restarts it.
-! elsewhere || exit 0
+# The worker at which the task has failed restarts it. That worker may be gone, because a fenced worker can still report its own failure as
+# the task's state. So after a minute without progress, every worker does it.
+! elsewhere '[A-Z]*' || stalled || exit 0
 read -r count next 2>/dev/null <"$restarts" || { count=0 next=0; }
 now=$(date +%s)
 [ "$now" -ge "$next" ] || exit 0

@@ -5,11 +5,18 @@ interface Group {
   readonly position?: Values;
   readonly oldest?: Values;
   readonly end?: Values;
+  readonly topic?: string;
 }
 
 /** By default, a group without members has read 100 of the 1,000 messages of the topic. */
-function series({ members = always(0), position = always(100), oldest = always(0), end = always(1000) }: Group) {
-  const partition = 'partition="0", topic="refunds"';
+function series({
+  members = always(0),
+  position = always(100),
+  oldest = always(0),
+  end = always(1000),
+  topic = "refunds",
+}: Group) {
+  const partition = `partition="0", topic="${topic}"`;
   const ofGroup = broker(`consumergroup="accounting", ${partition}`);
   return {
     [`kafka_consumergroup_members${broker('consumergroup="accounting"')}`]: members,
@@ -21,6 +28,7 @@ function series({ members = always(0), position = always(100), oldest = always(0
 }
 
 const alert = "BanaKafkaMessagesUnread";
+const events = "nx_seller_core.sale.orders";
 /** The consumer stops after ten minutes, and stays away for up to 30 hours. */
 const stops = { samples: "1x19 0x3620" };
 
@@ -40,6 +48,17 @@ export const unreadCases: readonly Case[] = [
     when: "messages were deleted unread",
     series: series({ members: [1, 0], oldest: always(1000) }),
   },
+  ...[
+    { when: "only the marker of Debezium's last transaction was left", topic: events, at: 999, fires: false },
+    { when: "one event and its marker were deleted unread", topic: events, at: 998, fires: true },
+    { when: "one message of an application was deleted unread", topic: "refunds", at: 999, fires: true },
+  ].map(({ when, topic, at, fires }): Case => ({
+    alert,
+    stack: "staging",
+    when,
+    ...(!fires && { fires }),
+    series: series({ topic, members: [1, 0], position: always(at), oldest: always(1000) }),
+  })),
   {
     alert,
     stack: "topics",

@@ -8,7 +8,7 @@
 //   topics                   prints the partitions and replicas of every topic
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Admin, Consumer, stringDeserializers } from "@platformatic/kafka";
+import { Admin, Consumer, FetchIsolationLevels, stringDeserializers } from "@platformatic/kafka";
 import pg from "pg";
 import { fetchTypesense, platformaticOptions, postgresqlOptions } from "./store-options.ts";
 
@@ -115,7 +115,15 @@ async function follow(topic, take = () => undefined) {
       const ends = await consumer.listOffsets({ topics: [topic] });
       next ??= ends.get(topic).map(() => 0n);
       const offsets = next.map((offset, partition) => ({ topic, partition, offset }));
-      const stream = await consumer.consume({ topics: [topic], mode: "manual", offsets, autocommit: false });
+      // docs/events.md, "Transactions", says why this version of the library must read uncommitted messages.
+      const isolationLevel = FetchIsolationLevels.READ_UNCOMMITTED;
+      const stream = await consumer.consume({
+        topics: [topic],
+        mode: "manual",
+        offsets,
+        autocommit: false,
+        isolationLevel,
+      });
       for await (const first of stream) {
         const messages = [first];
         // all others that have arrived

@@ -56,7 +56,8 @@ async function isAtEnd() {
   for (const [groupId, topics] of groups) {
     for (const { topic, partitions } of await admin.fetchOffsets({ groupId, topics })) {
       const read = new Map(partitions.map(({ partition, offset }) => [partition, Math.max(0, offset)]));
-      if ((await admin.fetchTopicOffsets(topic)).some(({ partition, high }) => read.get(partition) < high))
+      // The last offset is the marker of a transaction, past which KafkaJS does not always commit.
+      if ((await admin.fetchTopicOffsets(topic)).some(({ partition, high }) => read.get(partition) < high - 1))
         return false;
     }
   }

@@ -59,7 +59,7 @@ export function inOrder(messages: readonly Message[]): Message[] {
   const position = (message: Message): number =>
     eventOf(message)?.source.lsn ??
     eventOf(
-      messages.find(({ partition, offset }) => partition === message.partition && offset === message.offset - 1) ??
+      messages.findLast(({ partition, offset }) => partition === message.partition && offset < message.offset) ??
         message,
     )?.source.lsn ??
     NaN;

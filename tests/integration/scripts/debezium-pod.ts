@@ -1,7 +1,7 @@
 import { afterEach, beforeEach } from "@jest/globals";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { text } from "node:stream/consumers";
@@ -12,7 +12,6 @@ export const scripts = path.resolve(import.meta.dirname, "../../../components/st
 /** Requests to the worker. */
 export const connector = "/connectors/nx-debezium";
 export const status = `GET ${connector}/status`;
-export const offsets = `GET ${connector}/offsets`;
 export const config = `PUT ${connector}/config`;
 export const restart = `POST ${connector}/restart?includeTasks=true&onlyFailed=true`;
 /** The declared configuration of the connector. */
@@ -82,9 +81,11 @@ export const read = (file: string): string => readFileSync(path.join(folder, fil
 /** What the container's log has. */
 export const logged = (): string => (existsSync(path.join(folder, "container.log")) ? read("container.log") : "");
 
-/** The answer with a committed offset. */
-export const offset = (lsn: number, ...others: readonly string[]) =>
-  [200, `{"offsets":[{"partition":{"server":"nx"},"offset":{"lsn":${String(lsn)}${others.join("")}}}]}`] as const;
+/** Logs a committed offset as Debezium does, among its other lines. */
+export function commit(lsn: number): void {
+  const lines = `Committing offset '{server=nx}' for partition '{lsn=${String(lsn)}}'\nNo previous offset found\n`;
+  appendFileSync(path.join(folder, "offsets.log"), lines);
+}
 
 /** The answer that connector and task run. */
 export const running = [200, statusOf("RUNNING", "RUNNING")] as const;

@@ -5,19 +5,7 @@ import { once } from "node:events";
 import { appendFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { createInterface } from "node:readline";
-import {
-  elapse,
-  folder,
-  logged,
-  offset,
-  offsets,
-  read,
-  run,
-  running,
-  scripts,
-  status,
-  worker,
-} from "./debezium-pod.ts";
+import { commit, elapse, folder, logged, read, run, running, scripts, status, worker } from "./debezium-pod.ts";
 
 describe("a worker's process", () => {
   let process: ChildProcess;
@@ -29,7 +17,7 @@ describe("a worker's process", () => {
 
   beforeEach(() => {
     worker.answer(status, running);
-    worker.answer(offsets, offset(1));
+    commit(1);
     process = spawn("sleep", ["60"]);
     writeFileSync(path.join(folder, "worker.pid"), `${String(process.pid)}\n`);
   });
@@ -45,7 +33,7 @@ describe("a worker's process", () => {
     expect(await run("probe.sh")).toEqual({ code: 0, output: "" });
     expect(runs()).toBe(true);
     error("Graceful stop of task nx-debezium-0 failed.");
-    worker.answer(offsets, offset(2));
+    commit(2);
     expect(await run("probe.sh")).toEqual({ code: 0, output: "" });
     expect(await killed()).toBe("SIGKILL");
     expect(logged()).toBe("a task did not stop in time: the worker restarts\n");

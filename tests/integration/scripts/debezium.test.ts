@@ -2,19 +2,7 @@ import { beforeEach, describe, expect, test } from "@jest/globals";
 import { appendFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { statusOf } from "./connect-worker.ts";
-import {
-  elapse,
-  folder,
-  logged,
-  offset,
-  offsets,
-  read,
-  restart,
-  run,
-  running,
-  status,
-  worker,
-} from "./debezium-pod.ts";
+import { commit, elapse, folder, logged, read, restart, run, running, status, worker } from "./debezium-pod.ts";
 
 const unknown = '{"error_code":404,"message":"No status found for connector nx-debezium"}';
 
@@ -31,13 +19,13 @@ describe("the worker", () => {
 
   beforeEach(() => {
     worker.answer(status, running);
-    worker.answer(offsets, offset(1));
+    commit(1);
     worker.answer(restart, [202]);
   });
 
   test("is ready while the committed offset moves, however long that lasts", async () => {
     for (const lsn of [1, 2, 3]) {
-      worker.answer(offsets, offset(lsn));
+      commit(lsn);
       expect(await run("ready.sh")).toEqual({ code: 0, output: "" });
       expect(await run("check.sh")).toEqual({ code: 0, output: "" });
       elapse(50);
@@ -60,7 +48,7 @@ describe("the worker", () => {
       code,
       output: expect.stringMatching(/^failure: \[capture-delayed\] the connector runs/) as unknown,
     });
-    worker.answer(offsets, offset(2));
+    commit(2);
     expect(await run("ready.sh")).toEqual({ code: 0, output: "" });
     expect(await run("check.sh")).toEqual({ code: 0, output: "" });
   });
@@ -78,26 +66,29 @@ describe("the worker", () => {
 
   describe("beside another one, which runs the task,", () => {
     const other = "10.0.0.2";
-    const inSnapshot = offset(1, ',"snapshot":"INITIAL","snapshot_completed":false');
 
-    test("is ready during a snapshot, whose log it does not have", async () => {
-      worker.answer(offsets, inSnapshot);
+    test("is ready while the task runs there, because it does not have the task's logs", async () => {
       await run("ready.sh", other);
       elapse(90);
       expect(await run("ready.sh", other)).toEqual({ code: 0, output: "" });
     });
 
-    test("is not ready a minute after the offset stopped", async () => {
-      await run("ready.sh", other);
-      elapse(60);
-      expect((await run("ready.sh", other)).code).toBe(1);
-    });
-
-    test("does not restart the failed task", async () => {
+    test("leaves the failed task to that worker for a minute, and is then not ready and restarts it", async () => {
       worker.answer(status, failed);
-      expect(await run("restart-failed.sh", other)).toEqual({ code: 0, output: "" });
+      expect(await run("probe.sh", other)).toEqual({ code: 0, output: "" });
       expect(worker.times(restart)).toBe(0);
+      elapse(60);
+      expect((await run("probe.sh", other)).code).toBe(1);
+      expect(worker.times(restart)).toBe(1);
     });
+  });
+
+  test("does not count other lines of the log, nor the same offset again", async () => {
+    await run("ready.sh");
+    elapse(60);
+    commit(1);
+    appendFileSync(path.join(folder, "offsets.log"), "Retrying\n");
+    expect((await run("ready.sh")).code).toBe(1);
   });
 
   test("reports the last error in its log since the last progress, if the connector restarts by itself", async () => {
@@ -154,7 +145,6 @@ describe("the worker", () => {
   });
 
   test("keeps what it knows while it rebalances, and a new pod has a minute to begin", async () => {
-    worker.answer(offsets, [409, '{"error_code":409,"message":"rebalance"}']);
     worker.answer(status, [409, '{"error_code":409,"message":"rebalance"}']);
     expect(await run("ready.sh")).toEqual({ code: 0, output: "" });
     expect(await run("restart-failed.sh")).toEqual({ code: 0, output: "" });
@@ -183,7 +173,7 @@ describe("the worker", () => {
     await run("ready.sh");
     await run("restart-failed.sh");
     worker.answer(status, running);
-    worker.answer(offsets, offset(2));
+    commit(2);
     await run("ready.sh");
     worker.answer(status, failed);
     await run("restart-failed.sh");
@@ -196,7 +186,7 @@ describe("the worker", () => {
     elapse(50);
     worker.answer(status, failed);
     await run("restart-failed.sh");
-    worker.answer(offsets, offset(2));
+    commit(2);
     expect(await run("ready.sh")).toEqual({ code: 0, output: "" });
     elapse(10);
     worker.answer(status, running);

@@ -1,12 +1,19 @@
 /** Consumer groups without members, as the brokers' check sees them. */
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
+import "../../support/search/kafka-library.ts";
+import { Producer } from "@platformatic/kafka";
+import { eventTopics } from "../../../components/contract/event-topics.ts";
 import { kafka } from "../../../tools/local/images/kafka.ts";
 import { eventually } from "../../support/eventually.ts";
 import { settingsWith } from "../../support/preflight.ts";
 import { Brokers } from "./brokers.ts";
 import { Container } from "./container.ts";
 
-const config = { "offsets.topic.num.partitions": 3, "log.retention.check.interval.ms": 1000 };
+const config = {
+  "offsets.topic.num.partitions": 3,
+  "transaction.state.log.num.partitions": 1,
+  "log.retention.check.interval.ms": 1000,
+};
 const minutes = 60_000;
 let brokers: Brokers;
 
@@ -82,6 +89,37 @@ test(
     await leaveUnread("clicks", "--config retention.bytes=12000", 'a";$(id)');
     await eventuallyWarns('"a?;$(id)"', "over half of a partition's retention.bytes");
     expect(await warnings('"a?;$(id)"')).toEqual([expect.not.stringContaining("kubectl")]);
+  },
+  10 * minutes,
+);
+
+test(
+  "the marker of Debezium's last transaction is no unread message",
+  async () => {
+    const { included, excluded } = eventTopics(
+      settingsWith({ clients: { pay: { kafka: { write: ["nx_seller_core.sale.paid"] } } } }),
+    );
+    const files = { "event-topics": `${included}\n${excluded}\n`, "unread-hours": "0\n" };
+    const [events, own] = ["nx_seller_core.sale.orders", "nx_seller_core.sale.paid"];
+    for (const topic of [events, own]) await tool(`topics --create --partitions 1 --topic ${topic}`);
+    const options = { clientId: "test", bootstrapBrokers: brokers.addresses("INTERNAL"), retries: 100 };
+    const producer = new Producer({ ...options, idempotent: true, transactionalId: "test" });
+    const messages = (topic: string) => ["a", "b"].map((value) => ({ topic, value: Buffer.from(value) }));
+    const transaction = await producer.beginTransaction();
+    await transaction.send({ messages: messages(events) });
+    await transaction.commit();
+    await producer.close();
+    await tool(`verifiable-producer --topic ${own} --max-messages 2`);
+    for (const [group, topic, offset] of [
+      ["all", events, 2],
+      ["one-event", events, 1],
+      ["one-message", own, 1],
+    ] as const)
+      await tool(`consumer-groups --group ${group} --topic ${topic} --reset-offsets --to-offset ${offset} --execute`);
+    const { output } = await brokers.script("check.sh", files);
+    expect(output).toMatch(/group one-event has no members.*, up to 1 messages are unread/);
+    expect(output).toMatch(/group one-message has no members.*, 1 messages are unread/);
+    expect(output).not.toContain("group all ");
   },
   10 * minutes,
 );

@@ -19,7 +19,7 @@ interface Copy {
 
 const page = readFileSync(path.resolve(import.meta.dirname, "../../../docs/events.md"), "utf8");
 const consumer = examplesIn(page).find(({ file }) => file === "copy.mjs")?.text ?? "";
-const Copy = (compileFunction(`${consumer.replace(/^export /gm, "")}; return Copy`) as () => new () => Copy)();
+export const Copy = (compileFunction(`${consumer.replace(/^export /gm, "")}; return Copy`) as () => new () => Copy)();
 
 /** Rows as sorted lines, without these columns. */
 const comparable = (rows: readonly Row[], ignored: readonly string[]) =>

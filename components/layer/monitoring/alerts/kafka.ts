@@ -1,5 +1,6 @@
 import type { Settings } from "../../../settings/index.ts";
 import { minInSyncReplicas } from "../../../settings/kafka.ts";
+import { eventTopics } from "../../../contract/event-topics.ts";
 import { usesStrimzi } from "../../operators/installed.ts";
 import { kafka as signals, layer } from "../signals.ts";
 import type { Alert } from "./alert.ts";
@@ -19,13 +20,17 @@ const ownMinimum = ({ kafka }: Settings): ReadonlyMap<string, number> =>
  * The partitions whose unread messages have waited too long. The exporter does not know the retentions, so a topic with a short one
  * that the settings do not declare counts only when Kafka has deleted messages.
  */
-function overdue({ kafka, monitoring }: Settings): string {
+function overdue(settings: Settings): string {
+  const { kafka, monitoring } = settings;
+  const events = eventTopics(settings);
   const seconds = Math.min(monitoring.alerts.unreadHours, kafka.retentionHours / 2) * 3600;
   const sooner = Object.entries(kafka.topics).flatMap(([topic, { config }]) => {
     const half = Math.ceil(Number(config["retention.ms"]) / 2000);
-    return half > 0 && half < seconds && config["cleanup.policy"] !== "compact" ? [signals.unreadFor(half, topic)] : [];
+    return half > 0 && half < seconds && config["cleanup.policy"] !== "compact"
+      ? [signals.unreadFor(events, half, topic)]
+      : [];
   });
-  return [signals.unreadFor(seconds), ...sooner, signals.deletedUnread].join(" or ");
+  return [signals.unreadFor(events, seconds), ...sooner, signals.deletedUnread(events)].join(" or ");
 }
 
 export const kafkaAlerts = (settings: Settings): readonly Alert[] => [

@@ -103,6 +103,7 @@ begin;
 \ir read-journal.sql
 \ir requests.sql
 \ir snapshots.sql
+\ir interrupted-copy.sql
 \ir follow.sql
 \ir notices.sql
 \ir limits.sql

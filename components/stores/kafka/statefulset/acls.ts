@@ -1,5 +1,5 @@
 import type { ClientOf } from "../../../settings/clients.ts";
-import { clientAcls } from "../strimzi/users.ts";
+import { clientAcls, type Acl } from "../strimzi/users.ts";
 
 /**
  * Peers, probes and Jobs use the listeners without a login. ACLs can be made only once the authorizer runs, so everything is allowed until
@@ -13,6 +13,17 @@ export const authorizer = {
 
 const inKafkasWords = (name: string) => name.replace(/(?<=.)[A-Z]/g, "_$&").toUpperCase();
 
+/** A user's lines in the file `client-acls`. */
+export const aclLines = (user: string, acls: readonly Acl[]): string =>
+  acls
+    .flatMap(({ resource: { type, name, patternType }, operations }) =>
+      operations.map(
+        (operation) =>
+          `${user}\t${patternType === "literal" ? "LITERAL" : "PREFIXED"}\t${inKafkasWords(type)}\t${name}\t${inKafkasWords(operation)}\n`,
+      ),
+    )
+    .join("");
+
 /** The files that acls.sh reads. */
 export const aclFiles = (
   logins: readonly string[],
@@ -23,14 +34,5 @@ export const aclFiles = (
     .filter((login) => !clients.some(({ name }) => name === login))
     .map((login) => `${login}\n`)
     .join(""),
-  "client-acls": clients
-    .flatMap((client) =>
-      clientAcls(client, tables).flatMap(({ resource: { type, name, patternType }, operations }) =>
-        operations.map(
-          (operation) =>
-            `${client.name}\t${patternType === "literal" ? "LITERAL" : "PREFIXED"}\t${inKafkasWords(type)}\t${name}\t${inKafkasWords(operation)}\n`,
-        ),
-      ),
-    )
-    .join(""),
+  "client-acls": clients.map((client) => aclLines(client.name, clientAcls(client, tables))).join(""),
 });

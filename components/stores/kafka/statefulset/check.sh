@@ -7,7 +7,7 @@ check_groups() {
   local folder found
   folder=$(mktemp -d)
   if found=$(LC_ALL=C timeout 20 awk -v first="localhost $INTERNAL_PORT" -v now="$(date +%s)" \
-    -v hours="$(<"$SCRIPTS/unread-hours")" -v request_file="$folder/request" \
+    -v hours="$(<"$SCRIPTS/unread-hours")" -v event_topics="$SCRIPTS/event-topics" -v request_file="$folder/request" \
     -f "$SCRIPTS/protocol.awk" -f "$SCRIPTS/unread.awk" 2>"$folder/errors"); then
     [ -z "$found" ] || echo "$found"
   else

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { eventTopics } from "../../../contract/event-topics.ts";
 import { tablePrefixes } from "../../../settings/table-topics.ts";
 import { clientsOf } from "../../../settings/clients.ts";
 import { minInSyncReplicas } from "../../../settings/kafka.ts";
@@ -25,6 +26,7 @@ import {
   clusterCheck,
   commonProperties,
   jaas,
+  offsetsTopicFiles,
   refuseTopicChanges,
   topicFiles,
   topicsJob,
@@ -88,10 +90,13 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
       ...readFiles(import.meta.dirname, brokerFiles),
       "server.properties": commonProperties(settings),
     };
+    const events = eventTopics(args.settings);
     const others = {
       ...readFiles(import.meta.dirname, otherFiles),
+      ...offsetsTopicFiles(),
       ...transport.files,
       "unread-hours": `${args.settings.monitoring.alerts.unreadHours}\n`,
+      "event-topics": `${events.included}\n${events.excluded}\n`,
     };
     const logins = this.#users.map(({ username }) => username);
     const acls = settings.enforceClientRights && {
@@ -193,7 +198,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     const checksums = Object.fromEntries(this.#users.map(({ username, checksum }) => [`user-${username}`, checksum]));
     const pod = usersPod({
       ...tools,
-      checksums: { script: checksum(jobScripts("users.sh")), ...checksums },
+      checksums: { script: checksum({ ...jobScripts("users.sh"), ...offsetsTopicFiles() }), ...checksums },
     });
     return initJob(usersJob, { namespace, pod }, { ...own, dependsOn: [...dependsOn, passwords, ...this.#users] });
   }

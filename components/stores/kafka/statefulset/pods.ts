@@ -8,6 +8,7 @@ import { fill, readFiles, type Files } from "../../../kubernetes/objects/config-
 import { configFiles, inMemory, scratch, secretFiles } from "../../../kubernetes/objects/pod.ts";
 import type { EnvironmentValue, JobPodArgs, PodArgs } from "../../../kubernetes/objects/pod.ts";
 import { brokerNumbers } from "../broker-numbers.ts";
+import { offsetsTopic } from "../../../contract/topics.ts";
 import { asProperties } from "../../../contract/kafka-properties.ts";
 import type { StorePodArgs } from "../../common/pod.ts";
 import { authorizer } from "./acls.ts";
@@ -45,6 +46,12 @@ export const commonProperties = (settings: KafkaSettings): string =>
     data,
     ...brokerNumbers(settings),
   }) + asProperties({ ...settings.config, ...(settings.enforceClientRights && authorizer) });
+
+/** The files with which the users' Job configures the topic of Debezium's offsets. */
+export const offsetsTopicFiles = (): Files => ({
+  ...readFiles(import.meta.dirname, ["offsets-topic.sh"]),
+  "offsets-topic.properties": asProperties(offsetsTopic.config),
+});
 
 /** The declared topics in the files that topics.sh reads. */
 export function topicFiles(topics: KafkaSettings["topics"]): Files {
@@ -221,7 +228,13 @@ function toolPod(
 
 /** The pod of the Job that sets users' passwords. The Secret with the Job's name has one key per user. */
 export const usersPod = (args: KafkaPodArgs): JobPodArgs =>
-  toolPod(args, "users.sh", { credentials: secretFiles(usersJob) }, { credentials }, { CREDENTIALS: credentials });
+  toolPod(
+    args,
+    "users.sh",
+    { credentials: secretFiles(usersJob) },
+    { credentials },
+    { CREDENTIALS: credentials, OFFSETS_TOPIC: offsetsTopic.name },
+  );
 
 /** The pod of the Job that applies the ACLs. */
 export const aclsPod = (args: KafkaPodArgs): JobPodArgs => toolPod(args, "acls.sh", {}, {}, {});

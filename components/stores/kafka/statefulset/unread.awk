@@ -1,10 +1,13 @@
 # Warns of consumer groups that have no members, and whose unread messages are on their way to being deleted. The messages' age
 # decides, so a consumer that only restarts is not reported. Needs protocol.awk.
-# Variables: first (a broker, as "HOST PORT"), now (seconds since 1970), hours (for which a message may wait).
+# Variables: first (a broker, as "HOST PORT"), now (seconds since 1970), hours (for which a message may wait), event_topics (a file with
+# two regular expressions: Debezium's topics match the first, but not the second).
 #
 # Kafka's own tools would need three JVMs for these questions, which take seconds each and share the broker's memory limit.
 
 BEGIN {
+  getline included < event_topics
+  getline excluded < event_topics
   find_brokers()
   for (broker in brokers) find_positions(broker)
   if (!topic_count) exit
@@ -67,8 +70,14 @@ function check_coordinator(error) {
   if (error != 0 && (error < 14 || error > 16)) give_up("answers with the error code " error)
 }
 
+function has_markers(topic) {
+  return decoded(topic) ~ "^(" included ")$" && decoded(topic) !~ "^(" excluded ")$"
+}
+
+# A consumer that has read all events may have committed the offset of the marker that ends their transaction. Skipping one offset hides no
+# unread event, because another marker follows that event.
 function remember(group, topic, partition, offset) {
-  position[group, topic, partition] = offset
+  position[group, topic, partition] = offset + has_markers(topic)
   if ((topic, partition) in is_wanted) return
   is_wanted[topic, partition] = 1
   if (!(topic in partitions_of)) topic_count++
@@ -175,7 +184,7 @@ function report(group,  count, topics, i, text, name, is_plain) {
 }
 
 function finding(of_topic, topic,  text) {
-  text = "In the topic " decoded(topic) ", "
+  text = "In the topic " decoded(topic) ", " (has_markers(topic) ? "up to " : "")
   if (deleted[of_topic]) return text sprintf("%.0f messages were deleted unread, and %.0f are left to read.", deleted[of_topic], unread[of_topic])
   text = text sprintf("%.0f messages are unread", unread[of_topic])
   if (is_large[of_topic]) return text ". They fill over half of a partition's retention.bytes, beyond which Kafka deletes them."

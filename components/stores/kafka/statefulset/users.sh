@@ -48,3 +48,6 @@ sed -n "/SHA-512=iterations=$locked/d; s/^SCRAM credential configs for user-prin
     set_password "$user" "$locked" "$unknown"
   fi
 done
+
+# This Job is the only one that runs in every layer before Debezium starts.
+[ -z "${OFFSETS_TOPIC:-}" ] || sh "${0%/*}/offsets-topic.sh" "$OFFSETS_TOPIC"

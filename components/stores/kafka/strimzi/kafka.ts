@@ -21,6 +21,7 @@ import { customResource, reconciled } from "./custom-resource.ts";
 import { brokers, cluster, pools } from "./endpoints.ts";
 import { kafkaCluster, metrics, rebalanceTemplate } from "./kafka-cluster.ts";
 import { nodePools } from "./node-pools.ts";
+import { offsetsTopic } from "../../../contract/topics.ts";
 import { kafkaTopic, objectNameOf, refuseFewerPartitions, type Topic } from "./topics.ts";
 import { KafkaUsers } from "./users-component.ts";
 import { applicationAcls, captureAcls, clientAcls, readerAcls } from "./users.ts";
@@ -221,7 +222,8 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
       },
       { onDryRun: true },
     );
-    for (const [topic, settingsOfTopic] of Object.entries(settings.topics)) {
+    const { name: offsets, ...ofOffsets } = offsetsTopic;
+    for (const [topic, settingsOfTopic] of Object.entries({ [offsets]: ofOffsets, ...settings.topics })) {
       customResource(
         "KafkaTopic",
         {

@@ -71,7 +71,7 @@ export const clientAcls = (
   ...(write ? [onPrefix("transactionalId", `${name}.`, "Describe", "Write")] : []),
 ];
 
-/** Debezium's: the topics of captured changes and of its heartbeats, and those and the group of Kafka Connect. */
+/** Debezium's: the topics of captured changes and of its heartbeats, and the topics, the group and the transactional IDs of Kafka Connect. */
 export const captureAcls = (captured: string, worker: string): readonly Acl[] => [
   onPrefix("topic", `${captured}.`, "Create", "Describe", "DescribeConfigs", "Write"),
   on("topic", heartbeatTopic(captured), "Create", "Describe", "DescribeConfigs", "Write"),
@@ -79,6 +79,9 @@ export const captureAcls = (captured: string, worker: string): readonly Acl[] =>
     on("topic", `${worker}-${name}`, "Create", "Describe", "DescribeConfigs", "Read", "Write"),
   ),
   on("group", worker, "Describe", "Read"),
+  // Kafka Connect derives these IDs: the first from its group, the connector's name and the task's number, and its leader's from the group.
+  on("transactionalId", `${worker}-${worker}-0`, "Describe", "Write"),
+  on("transactionalId", `connect-cluster-${worker}`, "Describe", "Write"),
 ];
 
 /** The search workers': reading captured changes and heartbeats, in no group. */

@@ -104,7 +104,7 @@ export class Copies {
     );
   }
 
-  /** Lets the writer run, and waits for that many writes: 300 take longer than Kafka Connect needs to store an offset. */
+  /** Lets the writer run, and waits for that many writes. */
   async write(count = 300): Promise<void> {
     const wanted = this.#state.writes + count;
     await this.#pod.touch("/tmp/write");

@@ -167,6 +167,11 @@ export function testObstacles(capture: Capture): void {
     await unchecked(`create type sale.method as enum ('card'); ${created(`"theValue" ${type}`)}`);
     // In one transaction, Debezium could read the row before the table is visible, and would take the column for a nullable one.
     await unchecked(`insert into ${table} values (1, ${value}); update ${table} set id = id`);
+    // Debezium 3.8 can convert that array.
+    if (capture.version === "3.8" && value.includes("NULL")) {
+      await capture.settle();
+      return expectEqualCopy();
+    }
     await expect(capture.settle()).rejects.toThrow("Capture has stopped");
 
     writeFileSync(path.join(pod.folder, "columns.log"), await capture.connector.takeLog("columns.log"));

@@ -255,6 +255,8 @@ describe("users", () => {
       "topic nx-debezium-offsets",
       "topic nx-debezium-status",
       "group nx-debezium",
+      "transactionalId nx-debezium-nx-debezium-0",
+      "transactionalId connect-cluster-nx-debezium",
     ]);
   });
 

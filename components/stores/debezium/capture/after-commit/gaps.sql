@@ -49,6 +49,7 @@ create or replace function debezium.note_session(former debezium.reader, prefix 
 declare
   starts constant bigint := debezium.unnoticed_starts();
 begin
+  perform debezium.note_interrupted_copy() where starts = 0 and former.version ~ '^3\.[0-5]\.';
   if not exists (select from debezium.declared_table) or starts = 1 and prefix <> all (former.former_prefixes || former.prefix) then
     return;
   elsif starts > 0 then

@@ -1,10 +1,18 @@
 ConfigMap nx-broker/nx-kafka (not in production):
   apiVersion: v1
   data:
-    check.sh: components/stores/kafka/statefulset/check.sh b2f7da7f1a03
+    check.sh: components/stores/kafka/statefulset/check.sh 6fd453901c81
     cluster-id: AAAAAAAAQACAAAAAAAAAAA
+    event-topics: |+
+      nx_seller_core[.]public[.].+|nx_seller_core[.]pricing[.].+|nx_seller_core[.]allocation[.].+|nx_seller_core[.]inventory[.].+|nx_seller_core[.]finance[.].+|nx_seller_core[.]payment[.].+|nx_seller_core[.]sale[.].+|nx_seller_core[.]debezium[.].+|__debezium-heartbeat[.]nx_seller_core
+
     init.sh: components/stores/kafka/statefulset/init.sh b75e7f4d04bb
     log4j2.yaml: components/stores/kafka/statefulset/log4j2.yaml 2e43c874fa2f
+    offsets-topic.properties: |
+      cleanup.policy=compact
+      delete.retention.ms=3600000
+      segment.bytes=2097152
+    offsets-topic.sh: components/stores/kafka/statefulset/offsets-topic.sh 8b65c1cbf0f3
     protocol.awk: components/stores/kafka/statefulset/protocol.awk 1c817401a510
     quorum.sh: components/stores/kafka/statefulset/quorum.sh 766b8199cc18
     replication.sh: components/stores/kafka/statefulset/replication.sh 482280cb47ef
@@ -57,8 +65,8 @@ ConfigMap nx-broker/nx-kafka (not in production):
     topics.sh: components/stores/kafka/statefulset/topics.sh 32f26584bb20
     unread-hours: |
       24
-    unread.awk: components/stores/kafka/statefulset/unread.awk 07f2d3534daf
-    users.sh: components/stores/kafka/statefulset/users.sh d714e45986d9
+    unread.awk: components/stores/kafka/statefulset/unread.awk 81d5efd71ddd
+    users.sh: components/stores/kafka/statefulset/users.sh 8b71cf219ce7
   kind: ConfigMap
   metadata:
     labels:
@@ -84,7 +92,7 @@ Job nx-broker/nx-kafka-scram-init (not in production):
     template:
       metadata:
         annotations:
-          checksum/script: c549b4093f30d669ff22a2ce6b42da02e55a8560adca3e4b107ccaddb4df3b3e
+          checksum/script: 569c903101ef865523d35583d942a34c2b67138f3e6249750545e6fa24728523
           checksum/user-nx.debezium: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
           checksum/user-nx.local-production: 6d3a1ebe30fcba0edc447aedb613ff13150378ff732f82dd2ad63a3a6103adcb
         labels:
@@ -102,6 +110,8 @@ Job nx-broker/nx-kafka-scram-init (not in production):
                 value: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
               - name: CREDENTIALS
                 value: /credentials
+              - name: OFFSETS_TOPIC
+                value: nx-debezium-offsets
               - name: BOOTSTRAP
                 value: nx-kafka-0.nx-kafka-headless.nx-broker.svc.cluster.local:29092,nx-kafka-1.nx-kafka-headless.nx-broker.svc.cluster.local:29092,nx-kafka-2.nx-kafka-headless.nx-broker.svc.cluster.local:29092
               - name: KAFKA_HOME
@@ -169,6 +179,7 @@ Kafka nx-broker/nx (in production only): null
 KafkaNodePool nx-broker/controller (in production only): null
 KafkaNodePool nx-broker/kafka (in production only): null
 KafkaRebalance nx-broker/nx-kafka-rebalance (in production only): null
+KafkaTopic nx-broker/nx-debezium-offsets (in production only): null
 KafkaUser nx-broker/nx.debezium (in production only): null
 KafkaUser nx-broker/nx.production (in production only): null
 PersistentVolumeClaim nx-broker/data-nx-kafka-0 (not in production):

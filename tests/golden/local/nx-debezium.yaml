@@ -52,6 +52,8 @@ ConfigMap nx-search/nx-debezium:
         "topic.creation.default.replication.factor": "3",
         "topic.creation.default.partitions": "3",
         "topic.creation.default.compression.type": "producer",
+        "transaction.boundary": "interval",
+        "transaction.boundary.interval.ms": "250",
         "poll.interval.ms": "50"
       }
     other: |
@@ -106,6 +108,8 @@ ConfigMap nx-search/nx-debezium:
         "topic.creation.default.replication.factor": "3",
         "topic.creation.default.partitions": "3",
         "topic.creation.default.compression.type": "producer",
+        "transaction.boundary": "interval",
+        "transaction.boundary.interval.ms": "250",
         "poll.interval.ms": "50"
       }
 Deployment nx-search/nx-debezium:
@@ -136,8 +140,8 @@ Job nx-persistent/nx-postgresql-cdc-init:
       node.kubernetes.io/pool: default
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    staging: df459b105a054d51c9692f627c43b8e2172ddbfb1e2a18d45758a30692339dac
-    other: 299f16b4ecea284e415d3496810f361d04ebaac9161b1bdb62be9e05c3c8f591
+    staging: a18024bae222cd2ba656b2baf975705577d51ee39d6b300b137474ed1e088956
+    other: 1328961efe824ed107c15beb2d2901701734def7376fc509629ec2bbcf6e0e11
   spec.template.spec.containers[register].image:
     staging: debezium/connect:3.0.0.Final
     other: local.bana/maven-debezium-connect:3.0

@@ -13,20 +13,30 @@ ConfigMap nx-search/nx-debezium:
       # When a worker is lost, another worker takes over its task immediately. By default, the group would wait five minutes for it to return.
       scheduled.rebalance.max.delay.ms=0
 
+      # The task writes its events and its offset in Kafka transactions. A task that starts fences all earlier ones at the brokers, so that a worker
+      # that was frozen or cut off cannot deliver old events after its successor's. Kafka's two steps for turning this on are only for rolling
+      # restarts, and an update stops all workers at once.
+      exactly.once.source.support=enabled
+      # Without fencing, the worker would otherwise resume from the offset of an aborted transaction, and skip its events.
+      isolation.level=read_committed
+
       # These topics are the connector's only state: its configuration, its offsets and its status.
       config.storage.topic=nx-debezium-configs
       config.storage.replication.factor=3
       offset.storage.topic=nx-debezium-offsets
       offset.storage.replication.factor=3
       offset.storage.partitions=5
+      offset.storage.delete.retention.ms=3600000
+      offset.storage.segment.bytes=2097152
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      # This interval and the heartbeat's interval determine how precisely capture/freshness.sql measures the delay of events.
+      # Without fencing, this interval adds to the delay of events that capture's freshness.sql measures.
       offset.flush.interval.ms=5000
       # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
       # requests a second for each topic.
       fetch.max.wait.ms=5000
+      consumer.fetch.max.wait.ms=5000
 
       # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_PLAINTEXT
@@ -50,6 +60,8 @@ ConfigMap nx-search/nx-debezium:
       admin.socket.connection.setup.timeout.max.ms=10000
       producer.socket.connection.setup.timeout.ms=2000
       producer.socket.connection.setup.timeout.max.ms=10000
+      consumer.socket.connection.setup.timeout.ms=2000
+      consumer.socket.connection.setup.timeout.max.ms=10000
 
       # These settings prevent lost or reordered changes while brokers restart.
       producer.acks=all
@@ -93,20 +105,30 @@ ConfigMap nx-search/nx-debezium:
       # When a worker is lost, another worker takes over its task immediately. By default, the group would wait five minutes for it to return.
       scheduled.rebalance.max.delay.ms=0
 
+      # The task writes its events and its offset in Kafka transactions. A task that starts fences all earlier ones at the brokers, so that a worker
+      # that was frozen or cut off cannot deliver old events after its successor's. Kafka's two steps for turning this on are only for rolling
+      # restarts, and an update stops all workers at once.
+      exactly.once.source.support=enabled
+      # Without fencing, the worker would otherwise resume from the offset of an aborted transaction, and skip its events.
+      isolation.level=read_committed
+
       # These topics are the connector's only state: its configuration, its offsets and its status.
       config.storage.topic=nx-debezium-configs
       config.storage.replication.factor=3
       offset.storage.topic=nx-debezium-offsets
       offset.storage.replication.factor=3
       offset.storage.partitions=5
+      offset.storage.delete.retention.ms=3600000
+      offset.storage.segment.bytes=2097152
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      # This interval and the heartbeat's interval determine how precisely capture/freshness.sql measures the delay of events.
+      # Without fencing, this interval adds to the delay of events that capture's freshness.sql measures.
       offset.flush.interval.ms=5000
       # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
       # requests a second for each topic.
       fetch.max.wait.ms=5000
+      consumer.fetch.max.wait.ms=5000
 
       # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_PLAINTEXT
@@ -130,6 +152,8 @@ ConfigMap nx-search/nx-debezium:
       admin.socket.connection.setup.timeout.max.ms=10000
       producer.socket.connection.setup.timeout.ms=2000
       producer.socket.connection.setup.timeout.max.ms=10000
+      consumer.socket.connection.setup.timeout.ms=2000
+      consumer.socket.connection.setup.timeout.max.ms=10000
 
       # These settings prevent lost or reordered changes while brokers restart.
       producer.acks=all
@@ -165,8 +189,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: 3d10e7ac2e318e65b1ca972d27b54c0a1e73ab41426ee68896b50e6470804c17
-    other: 3b418fa577943cb799c55277ee7043f273f1591645b1f9817e2a00b52586580a
+    staging: 6dae423f22e42e12ab6c4a20e9bf6052a3357d2ef1f72650435a9c93173e3830
+    other: a712ffbc08d90b3bef57aa4b6090b107efedde5b9466d271cf84084145f9560c
   spec.template.spec.containers[debezium].image:
     staging: debezium/connect:3.0.0.Final
     other: quay.io/debezium/connect:3.8.0.Final

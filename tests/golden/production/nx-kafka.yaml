@@ -409,6 +409,26 @@ KafkaRebalance nx-broker/nx-kafka-rebalance (not in staging):
     name: nx-kafka-rebalance
     namespace: nx-broker
   spec: {}
+KafkaTopic nx-broker/nx-debezium-offsets (not in staging):
+  apiVersion: kafka.strimzi.io/v1
+  kind: KafkaTopic
+  metadata:
+    annotations:
+      pulumi.com/patchForce: "true"
+      pulumi.com/waitFor: condition=Ready
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/part-of: bana-data-layer
+      strimzi.io/cluster: nx
+    name: nx-debezium-offsets
+    namespace: nx-broker
+  spec:
+    config:
+      cleanup.policy: compact
+      delete.retention.ms: "3600000"
+      segment.bytes: "2097152"
+    partitions: 5
+    replicas: 3
 KafkaUser nx-broker/nx.debezium (not in staging):
   apiVersion: kafka.strimzi.io/v1
   kind: KafkaUser
@@ -491,6 +511,22 @@ KafkaUser nx-broker/nx.debezium (not in staging):
             name: nx-debezium
             patternType: literal
             type: group
+          type: allow
+        - operations:
+            - Describe
+            - Write
+          resource:
+            name: nx-debezium-nx-debezium-0
+            patternType: literal
+            type: transactionalId
+          type: allow
+        - operations:
+            - Describe
+            - Write
+          resource:
+            name: connect-cluster-nx-debezium
+            patternType: literal
+            type: transactionalId
           type: allow
       type: simple
     template:

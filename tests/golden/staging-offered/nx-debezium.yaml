@@ -13,20 +13,30 @@ ConfigMap nx-search/nx-debezium:
       # When a worker is lost, another worker takes over its task immediately. By default, the group would wait five minutes for it to return.
       scheduled.rebalance.max.delay.ms=0
 
+      # The task writes its events and its offset in Kafka transactions. A task that starts fences all earlier ones at the brokers, so that a worker
+      # that was frozen or cut off cannot deliver old events after its successor's. Kafka's two steps for turning this on are only for rolling
+      # restarts, and an update stops all workers at once.
+      exactly.once.source.support=enabled
+      # Without fencing, the worker would otherwise resume from the offset of an aborted transaction, and skip its events.
+      isolation.level=read_committed
+
       # These topics are the connector's only state: its configuration, its offsets and its status.
       config.storage.topic=nx-debezium-configs
       config.storage.replication.factor=3
       offset.storage.topic=nx-debezium-offsets
       offset.storage.replication.factor=3
       offset.storage.partitions=5
+      offset.storage.delete.retention.ms=3600000
+      offset.storage.segment.bytes=2097152
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      # This interval and the heartbeat's interval determine how precisely capture/freshness.sql measures the delay of events.
+      # Without fencing, this interval adds to the delay of events that capture's freshness.sql measures.
       offset.flush.interval.ms=5000
       # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
       # requests a second for each topic.
       fetch.max.wait.ms=5000
+      consumer.fetch.max.wait.ms=5000
 
       # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_PLAINTEXT
@@ -50,6 +60,8 @@ ConfigMap nx-search/nx-debezium:
       admin.socket.connection.setup.timeout.max.ms=10000
       producer.socket.connection.setup.timeout.ms=2000
       producer.socket.connection.setup.timeout.max.ms=10000
+      consumer.socket.connection.setup.timeout.ms=2000
+      consumer.socket.connection.setup.timeout.max.ms=10000
 
       # These settings prevent lost or reordered changes while brokers restart.
       producer.acks=all
@@ -93,20 +105,30 @@ ConfigMap nx-search/nx-debezium:
       # When a worker is lost, another worker takes over its task immediately. By default, the group would wait five minutes for it to return.
       scheduled.rebalance.max.delay.ms=0
 
+      # The task writes its events and its offset in Kafka transactions. A task that starts fences all earlier ones at the brokers, so that a worker
+      # that was frozen or cut off cannot deliver old events after its successor's. Kafka's two steps for turning this on are only for rolling
+      # restarts, and an update stops all workers at once.
+      exactly.once.source.support=enabled
+      # Without fencing, the worker would otherwise resume from the offset of an aborted transaction, and skip its events.
+      isolation.level=read_committed
+
       # These topics are the connector's only state: its configuration, its offsets and its status.
       config.storage.topic=nx-debezium-configs
       config.storage.replication.factor=3
       offset.storage.topic=nx-debezium-offsets
       offset.storage.replication.factor=3
       offset.storage.partitions=5
+      offset.storage.delete.retention.ms=3600000
+      offset.storage.segment.bytes=2097152
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      # This interval and the heartbeat's interval determine how precisely capture/freshness.sql measures the delay of events.
+      # Without fencing, this interval adds to the delay of events that capture's freshness.sql measures.
       offset.flush.interval.ms=5000
       # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
       # requests a second for each topic.
       fetch.max.wait.ms=5000
+      consumer.fetch.max.wait.ms=5000
 
       # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_SSL
@@ -130,6 +152,8 @@ ConfigMap nx-search/nx-debezium:
       admin.socket.connection.setup.timeout.max.ms=10000
       producer.socket.connection.setup.timeout.ms=2000
       producer.socket.connection.setup.timeout.max.ms=10000
+      consumer.socket.connection.setup.timeout.ms=2000
+      consumer.socket.connection.setup.timeout.max.ms=10000
 
       # These settings prevent lost or reordered changes while brokers restart.
       producer.acks=all
@@ -221,6 +245,8 @@ ConfigMap nx-search/nx-debezium:
         "topic.creation.default.replication.factor": "3",
         "topic.creation.default.partitions": "3",
         "topic.creation.default.compression.type": "producer",
+        "transaction.boundary": "interval",
+        "transaction.boundary.interval.ms": "250",
         "poll.interval.ms": "50"
       }
     other: |
@@ -275,6 +301,8 @@ ConfigMap nx-search/nx-debezium:
         "topic.creation.default.replication.factor": "3",
         "topic.creation.default.partitions": "3",
         "topic.creation.default.compression.type": "producer",
+        "transaction.boundary": "interval",
+        "transaction.boundary.interval.ms": "250",
         "poll.interval.ms": "50",
         "producer.override.linger.ms": "50",
         "database.sslmode": "${secret:/credentials/postgresql:sslmode}",
@@ -282,8 +310,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    staging: 3d10e7ac2e318e65b1ca972d27b54c0a1e73ab41426ee68896b50e6470804c17
-    other: 966354d3c482eed2515ba4e2efc272ae36f5b7d8e2d14525c1a8c9cf81b9fd1a
+    staging: 6dae423f22e42e12ab6c4a20e9bf6052a3357d2ef1f72650435a9c93173e3830
+    other: fb89d51832d761109b496879da4001b13606dad31b0b5196cfd71bba2bdf4786
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls
@@ -296,8 +324,8 @@ Deployment nx-search/nx-debezium:
       name: tls
 Job nx-search/nx-debezium-init:
   spec.template.metadata.annotations.checksum/connector:
-    staging: df459b105a054d51c9692f627c43b8e2172ddbfb1e2a18d45758a30692339dac
-    other: 967e400a1e5a007fe2b929362f5e4fe1444604748d66b8fcd0c8600e739b4e0d
+    staging: a18024bae222cd2ba656b2baf975705577d51ee39d6b300b137474ed1e088956
+    other: d04d1bd3280a9a0d117a423a7e0ba09caa9c0a0e31daa307cc0bc7c088cf6008
 Secret nx-search/nx-debezium-postgresql-secret:
   stringData.secret.sslmode:
     staging: prefer

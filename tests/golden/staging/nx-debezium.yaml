@@ -3,15 +3,16 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
   data:
     blockers.sql: components/stores/common/blockers.sql fc7dcf6dff12
     catalog.sql: components/stores/debezium/capture/in-statement/catalog.sql 660d0d42c848
-    cdc.sql: components/stores/debezium/capture/cdc.sql 072f9de7b064
+    cdc.sql: components/stores/debezium/capture/cdc.sql a7a38e0e7126
     connector-caches.sql: components/stores/debezium/capture/after-commit/connector-caches.sql 562269ebf3cf
     declaration.sql: components/stores/debezium/capture/in-statement/declaration.sql 0c732253d99c
     dispatcher.sql: components/stores/debezium/capture/in-statement/dispatcher.sql e48d81904049
     existing-tables.sql: components/stores/debezium/capture/install/existing-tables.sql e26f0a2c9aaf
     follow.sql: components/stores/debezium/capture/after-commit/follow.sql b7634590a564
     freshness.sql: components/stores/debezium/capture/after-commit/freshness.sql f034462cef36
-    gaps.sql: components/stores/debezium/capture/after-commit/gaps.sql 9551e7c28df4
+    gaps.sql: components/stores/debezium/capture/after-commit/gaps.sql 2989e5a652b4
     heartbeat.sql: components/stores/debezium/capture/after-commit/heartbeat.sql 9d123049c67b
+    interrupted-copy.sql: components/stores/debezium/capture/after-commit/interrupted-copy.sql b3a5b95d0237
     journal.sql: components/stores/debezium/capture/in-statement/journal.sql 495835906481
     known-tables.sql: components/stores/debezium/capture/after-commit/known-tables.sql 2d0140d84673
     limits.sql: components/stores/debezium/capture/status/limits.sql 31828850e7e5
@@ -64,20 +65,30 @@ ConfigMap nx-search/nx-debezium:
       # When a worker is lost, another worker takes over its task immediately. By default, the group would wait five minutes for it to return.
       scheduled.rebalance.max.delay.ms=0
 
+      # The task writes its events and its offset in Kafka transactions. A task that starts fences all earlier ones at the brokers, so that a worker
+      # that was frozen or cut off cannot deliver old events after its successor's. Kafka's two steps for turning this on are only for rolling
+      # restarts, and an update stops all workers at once.
+      exactly.once.source.support=enabled
+      # Without fencing, the worker would otherwise resume from the offset of an aborted transaction, and skip its events.
+      isolation.level=read_committed
+
       # These topics are the connector's only state: its configuration, its offsets and its status.
       config.storage.topic=nx-debezium-configs
       config.storage.replication.factor=3
       offset.storage.topic=nx-debezium-offsets
       offset.storage.replication.factor=3
       offset.storage.partitions=5
+      offset.storage.delete.retention.ms=3600000
+      offset.storage.segment.bytes=2097152
       status.storage.topic=nx-debezium-status
       status.storage.replication.factor=3
       status.storage.partitions=5
-      # This interval and the heartbeat's interval determine how precisely capture/freshness.sql measures the delay of events.
+      # Without fencing, this interval adds to the delay of events that capture's freshness.sql measures.
       offset.flush.interval.ms=5000
       # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
       # requests a second for each topic.
       fetch.max.wait.ms=5000
+      consumer.fetch.max.wait.ms=5000
 
       # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_PLAINTEXT
@@ -101,6 +112,8 @@ ConfigMap nx-search/nx-debezium:
       admin.socket.connection.setup.timeout.max.ms=10000
       producer.socket.connection.setup.timeout.ms=2000
       producer.socket.connection.setup.timeout.max.ms=10000
+      consumer.socket.connection.setup.timeout.ms=2000
+      consumer.socket.connection.setup.timeout.max.ms=10000
 
       # These settings prevent lost or reordered changes while brokers restart.
       producer.acks=all
@@ -183,14 +196,16 @@ ConfigMap nx-search/nx-debezium:
         "topic.creation.default.replication.factor": "3",
         "topic.creation.default.partitions": "3",
         "topic.creation.default.compression.type": "producer",
+        "transaction.boundary": "interval",
+        "transaction.boundary.interval.ms": "250",
         "poll.interval.ms": "50"
       }
-    health.sh: components/stores/debezium/health.sh 5a253d673689
-    log4j.properties: components/stores/debezium/log4j.properties 722b04bb0ed7
+    health.sh: components/stores/debezium/health.sh 3f0264d58f7a
+    log4j.properties: components/stores/debezium/log4j.properties 1866bc6e8b55
     probe.sh: components/stores/debezium/probe.sh df469098ef63
     ready.sh: components/stores/debezium/ready.sh 32c4f20cce50
     register.sh: components/stores/debezium/register.sh ea3d3ce1bd0e
-    restart-failed.sh: components/stores/debezium/restart-failed.sh 53677cce9ab9
+    restart-failed.sh: components/stores/debezium/restart-failed.sh 2ffe26c48b26
     start.sh: components/stores/debezium/start.sh 6053574fdd84
   kind: ConfigMap
   metadata:
@@ -229,7 +244,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 3d10e7ac2e318e65b1ca972d27b54c0a1e73ab41426ee68896b50e6470804c17
+          checksum/files: 6dae423f22e42e12ab6c4a20e9bf6052a3357d2ef1f72650435a9c93173e3830
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -395,7 +410,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: c1d19c98263d2578b7f72dad02e457ea55b4cd6106b049148872c8df524679e3
+          checksum/files: 6293d77958572480944292074ac81392a39ddf920b9320c0c93d24a721467d07
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -500,7 +515,7 @@ Job nx-search/nx-debezium-init:
     template:
       metadata:
         annotations:
-          checksum/connector: df459b105a054d51c9692f627c43b8e2172ddbfb1e2a18d45758a30692339dac
+          checksum/connector: a18024bae222cd2ba656b2baf975705577d51ee39d6b300b137474ed1e088956
           checksum/script: 1d70661cd1381bdf525b1d9330e7e93a06f8d8b76bd660c8310a2fc466b6822c
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -81,8 +81,9 @@ describe.each([
 
     const logged = active.log.length;
     active.signal("SIGCONT");
-    await eventually(() => expect(active.log.slice(logged)).toMatch(/Stopping down connector/), patience);
-    await eventually(() => expect(active.log.slice(logged)).toMatch(/Finished starting connectors/), patience);
+    // Its producer has closed, and it has rejoined the group.
+    for (const line of ["connector-producer-nx-debezium-0 unregistered", "Finished starting connectors"])
+      await eventually(() => active.log.includes(line, logged), patience);
     // The woken worker may have reported its failure as the task's state, which its probe repairs.
     await eventually(async () => {
       await active.script("restart-failed.sh");

@@ -36,7 +36,6 @@ ConfigMap nx-search/nx-debezium:
       # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
       # requests a second for each topic.
       fetch.max.wait.ms=5000
-      consumer.fetch.max.wait.ms=5000
 
       # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_PLAINTEXT
@@ -128,7 +127,6 @@ ConfigMap nx-search/nx-debezium:
       # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
       # requests a second for each topic.
       fetch.max.wait.ms=5000
-      consumer.fetch.max.wait.ms=5000
 
       # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_SSL
@@ -310,8 +308,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production-clients: a712ffbc08d90b3bef57aa4b6090b107efedde5b9466d271cf84084145f9560c
-    other: fc1cb17325bfe12206b8f9dc138df85a9b6a371617edfcfd46c023741877de6f
+    production-clients: 80ca1044f4c37be4085f8d3bf88f710003711cee80f2f533b47dfaf2bca5efb9
+    other: b935d54b8ab7d21d7be02dceeee03fb2a171df02f87d855a6ac6a1742fdd4fbe
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

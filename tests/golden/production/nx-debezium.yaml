@@ -36,7 +36,6 @@ ConfigMap nx-search/nx-debezium:
       # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
       # requests a second for each topic.
       fetch.max.wait.ms=5000
-      consumer.fetch.max.wait.ms=5000
 
       # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_PLAINTEXT
@@ -128,7 +127,6 @@ ConfigMap nx-search/nx-debezium:
       # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
       # requests a second for each topic.
       fetch.max.wait.ms=5000
-      consumer.fetch.max.wait.ms=5000
 
       # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_PLAINTEXT
@@ -189,8 +187,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: 6dae423f22e42e12ab6c4a20e9bf6052a3357d2ef1f72650435a9c93173e3830
-    other: a712ffbc08d90b3bef57aa4b6090b107efedde5b9466d271cf84084145f9560c
+    staging: 88474db032a94b4b285d87422f4b1d53f61e99e88dc291db0ddffe71d3658872
+    other: 80ca1044f4c37be4085f8d3bf88f710003711cee80f2f533b47dfaf2bca5efb9
   spec.template.spec.containers[debezium].image:
     staging: debezium/connect:3.0.0.Final
     other: quay.io/debezium/connect:3.8.0.Final

@@ -36,7 +36,6 @@ ConfigMap nx-search/nx-debezium:
       # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
       # requests a second for each topic.
       fetch.max.wait.ms=5000
-      consumer.fetch.max.wait.ms=5000
 
       # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_PLAINTEXT
@@ -128,7 +127,6 @@ ConfigMap nx-search/nx-debezium:
       # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
       # requests a second for each topic.
       fetch.max.wait.ms=5000
-      consumer.fetch.max.wait.ms=5000
 
       # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_SSL
@@ -310,8 +308,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    staging: 6dae423f22e42e12ab6c4a20e9bf6052a3357d2ef1f72650435a9c93173e3830
-    other: fb89d51832d761109b496879da4001b13606dad31b0b5196cfd71bba2bdf4786
+    staging: 88474db032a94b4b285d87422f4b1d53f61e99e88dc291db0ddffe71d3658872
+    other: e361a7f1fd6ad44fe2084c57b801d2ebcb5c5b9c133b999ba4062700b04fb7be
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

@@ -88,7 +88,6 @@ ConfigMap nx-search/nx-debezium:
       # Each worker polls these topics continuously, and a fetch waits this long for new records. With the default, an idle worker would send two
       # requests a second for each topic.
       fetch.max.wait.ms=5000
-      consumer.fetch.max.wait.ms=5000
 
       # The worker's own clients and each kind of connector client need their own copy of these settings, because none are inherited.
       security.protocol=SASL_PLAINTEXT
@@ -244,7 +243,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 6dae423f22e42e12ab6c4a20e9bf6052a3357d2ef1f72650435a9c93173e3830
+          checksum/files: 88474db032a94b4b285d87422f4b1d53f61e99e88dc291db0ddffe71d3658872
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -33,6 +33,10 @@ export const kafkaProblems = {
     headline: "Kafka may not enforce client rights",
     link: "docs/on-call.md#a-failed-job",
   },
+  "kafka-transaction-hangs": {
+    headline: "A Kafka transaction hangs",
+    link: "docs/on-call.md#a-hanging-kafka-transaction",
+  },
   "consumer-lag": {
     headline: "A consumer group is far behind",
     link: "docs/on-call.md#consumer-lag",

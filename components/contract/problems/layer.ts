@@ -31,7 +31,7 @@ export const layerProblems = {
     link: "docs/on-call.md#first-look",
   },
   "other-pods-not-ready": {
-    headline: "Pods outside the data layer are not ready",
+    headline: "Pods outside the data layer have failed or are not ready",
     link: "docs/on-call.md#first-look",
   },
   "pods-missing": {

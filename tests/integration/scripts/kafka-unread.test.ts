@@ -1,7 +1,7 @@
-/** Consumer groups without members, as the brokers' check sees them. */
+/** Consumer groups without members and hanging transactions, as the brokers' check sees them. */
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
 import "../../support/search/kafka-library.ts";
-import { Producer } from "@platformatic/kafka";
+import { Connection, produceV7, Producer } from "@platformatic/kafka";
 import { eventTopics } from "../../../components/contract/event-topics.ts";
 import { kafka } from "../../../tools/local/images/kafka.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -12,6 +12,8 @@ import { Container } from "./container.ts";
 const config = {
   "offsets.topic.num.partitions": 3,
   "transaction.state.log.num.partitions": 1,
+  // Otherwise a broker refuses the write that leaves a transaction hanging.
+  "transaction.partition.verification.enable": false,
   "log.retention.check.interval.ms": 1000,
 };
 const minutes = 60_000;
@@ -117,9 +119,42 @@ test(
     ] as const)
       await tool(`consumer-groups --group ${group} --topic ${topic} --reset-offsets --to-offset ${offset} --execute`);
     const { output } = await brokers.script("check.sh", files);
-    expect(output).toMatch(/group one-event has no members.*, up to 1 messages are unread/);
-    expect(output).toMatch(/group one-message has no members.*, 1 messages are unread/);
+    expect(output).toMatch(/group one-event has no members.*, up to 1 message is unread/);
+    expect(output).toMatch(/group one-message has no members.*, 1 message is unread/);
     expect(output).not.toContain("group all ");
+  },
+  10 * minutes,
+);
+
+test(
+  "a transaction fails the check only if no coordinator knows it, and until the printed command has run",
+  async () => {
+    await tool("topics --create --topic invoices --replica-assignment 1:2:0,0:1:2");
+    const message = { topic: "invoices", value: Buffer.from("a"), timestamp: BigInt(Date.now() - 20 * minutes) };
+    const options = { clientId: "test", bootstrapBrokers: brokers.addresses("INTERNAL"), retries: 100 };
+    const producer = new Producer({ ...options, idempotent: true, transactionalId: "known", timeout: 10 * minutes });
+    const known = await producer.beginTransaction();
+    await known.send({ messages: [{ ...message, partition: 1 }] });
+    const check = async () => {
+      const { code, output } = await brokers.script("check.sh");
+      return { code, lines: output.split("\n").filter((line) => /^failure|check-failed/.test(line)) };
+    };
+    expect(await check()).toEqual({ code: 0, lines: [] });
+    await known.commit();
+    await producer.close();
+
+    const leader = new Connection("test");
+    await leader.connect("127.0.0.1", Number(brokers.addresses("INTERNAL")[0]?.split(":")[1]));
+    const unknown = { transactionalId: "unknown", producerId: 987_654n, producerEpoch: 0 };
+    await produceV7.api.async(leader, -1, 30_000, [{ ...message, partition: 1 }], unknown);
+    await leader.close();
+    const { code, lines } = await check();
+    expect({ code, lines }).toEqual({
+      code: 1,
+      lines: [expect.stringMatching(/\[kafka-transaction-hangs\] partition 1 of the topic invoices .* at offset 2\./)],
+    });
+    await tool(`transactions ${lines.join().replace(/.*kafka-transactions.sh --bootstrap-server \S+ /, "")}`);
+    expect(await check()).toEqual({ code: 0, lines: [] });
   },
   10 * minutes,
 );

@@ -42,6 +42,11 @@ describe("a sequence", () => {
     ["is an integer, and feeds a bigint", fed("bigint", "as int"), 2147483647],
     ["belongs to a column without a default", "create table t (id int); create sequence s owned by t.id", 2147483647],
     ["is an identity", "create table t (id smallint generated always as identity)", 32767],
+    [
+      "is a bigint, and an integer refers to its key",
+      "create table t (id bigserial primary key); create table r (id int references t)",
+      2147483647,
+    ],
     ["descends", fed("int", "increment -1"), -2147483648],
     ["has no room for its next step", fed("int", "increment 100"), 2147483600],
     ["has a limit of its own", fed("int", "maxvalue 999"), 999],

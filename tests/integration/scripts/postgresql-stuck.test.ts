@@ -75,6 +75,9 @@ describe("a lock queue", () => {
     await waiting(reader, "table sale.baskets", replica);
     for (const found of [check(replica), operatedCheck()])
       expect(linesOf("lock-queue", found)).toEqual([expect.stringContaining("has replayed the lock from the primary")]);
+    const [place, command = ""] = commandsIn(check(replica))[0]?.split(" -- ") ?? [];
+    expect(place).toMatch(/service\/nx-postgresql-primary$/);
+    expect(primary.run("sh", "-c", command).output).toMatch(RegExp(`^ *${String(migration.pid)} `, "m"));
   });
 
   test("is still reported if another query of the check fails", async () => {
@@ -84,6 +87,17 @@ describe("a lock queue", () => {
     const { output } = primary.script("check.sh", "1000");
     await holder.query("rollback");
     expect(output).toMatch(/\[lock-queue\][^]*\[volume-can-fill\][^]*\[check-failed\] .*lock timeout/);
+  });
+
+  test("for an advisory lock counts when it is long enough to use up a pool", async () => {
+    const holder = await session();
+    await holder.query("select pg_advisory_lock(2)");
+    const waiters = await Promise.all(Array.from({ length: 20 }, () => session()));
+    await Promise.all(waiters.map((each) => waiting(each, "select pg_advisory_xact_lock(2)")));
+    const found = check();
+    expect(found.output).toMatch(RegExp(`^failure: .* 20 sessions have waited .* PID ${String(holder.pid)} `));
+    runPrinted(primary, commandsIn(found)[0]);
+    await soon(() => expect(check()).toEqual(well));
   });
 
   test("is not one of advisory locks, of CREATE INDEX CONCURRENTLY, or of a vacuum behind it", async () => {

@@ -61,6 +61,8 @@ test("a server that has crashed is judged by its log", async () => {
   expect(await problems("crashed", "java.io.IOException: No space left on device")).toEqual([
     expect.stringMatching(/^volume-full: .* has stopped for lack of space/),
   ]);
+  const ofIndex = "java.lang.InternalError: a fault occurred in an unsafe memory access operation";
+  expect(await problems("crashed", ofIndex)).toEqual([expect.stringMatching(/^volume-full: /)]);
   expect(await problems("crashed", "java.lang.OutOfMemoryError")).toEqual([]);
 });
 

@@ -90,7 +90,10 @@ export function driftChecks(target: Target, api: ClusterApi, { stack }: Deployed
       const differences = driftLines(await findDrift(api, stack));
       if (differences.length === 0) return joined([]);
       const lines = differences.map((line) => row("object", "differs", line));
-      const details = [...firstFew(differences), "Repair them with:", { command: startHint(target) }];
+      const advice = differences.some((line) => line.startsWith("PersistentVolumeClaim"))
+        ? "A volume cannot shrink. If it was expanded, first raise its store's storage setting to the new size. Then run:"
+        : "Repair them with:";
+      const details = [...firstFew(differences), advice, { command: startHint(target) }];
       return { lines, problems: [failure("drift", details)] };
     }),
   ];

@@ -49,12 +49,17 @@ function mountsOf({ metadata, spec, status }: V1Pod) {
 
 type Mount = ReturnType<typeof mountsOf>[number];
 
-/** A server that has stopped cannot be asked, but its log says why it stopped. The second phrase is CloudNativePG's. */
+/**
+ * A server that has stopped cannot be asked, but its log says why it stopped. The second phrase is CloudNativePG's. The third is Java's
+ * when Kafka writes to an index file, which is mapped into memory, on a full volume.
+ */
 async function stoppedForSpace({ program, cluster, env }: Kubectl, { place, crashed }: Mount): Promise<boolean> {
   if (crashed === undefined) return false;
   const logs = ["logs", "--namespace", place.namespace, place.pod, "--container", crashed, "--tail=300"];
   const { stdout } = await run({ argv: [program, ...cluster, ...logs], env, timeoutMs: TIMEOUT_MS });
-  return /No space left on device|low-disk space/.test(stdout);
+  return /No space left on device|low-disk space|InternalError: a fault occurred in .*unsafe memory access/.test(
+    stdout,
+  );
 }
 
 async function lackOfSpace(kubectl: Kubectl, api: ClusterApi, mount: Mount): Promise<string | undefined> {

@@ -3,19 +3,22 @@
 # one is a failure.
 set -eu
 
-check_groups() {
+# ask_brokers PROGRAM SUBJECT: prints what that awk program finds, and fails if it finds a failure.
+ask_brokers() {
   local folder found
   folder=$(mktemp -d)
   if found=$(LC_ALL=C timeout 20 awk -v first="localhost $INTERNAL_PORT" -v now="$(date +%s)" \
     -v hours="$(<"$SCRIPTS/unread-hours")" -v event_topics="$SCRIPTS/event-topics" -v request_file="$folder/request" \
-    -f "$SCRIPTS/protocol.awk" -f "$SCRIPTS/unread.awk" 2>"$folder/errors"); then
+    -f "$SCRIPTS/protocol.awk" -f "$SCRIPTS/$1" 2>"$folder/errors"); then
     [ -z "$found" ] || echo "$found"
   else
     # OpenSSL also reports each connection that succeeds.
     found=$(grep -v -e '^Connecting to' -e SSL_get_servername "$folder/errors" | head -n 1)
-    echo "warning: [check-failed] the consumer groups could not be checked: ${found:-no answer in 20 seconds}"
+    found="warning: [check-failed] $2 could not be checked: ${found:-no answer in 20 seconds}"
+    echo "$found"
   fi
   rm -r "$folder"
+  [[ $found != failure:* ]]
 }
 
 check_rights() {
@@ -48,8 +51,11 @@ if ! partitions=$(timeout 15 bash "$SCRIPTS/replication.sh" problems 2>&1); then
 fi
 if [ "$problems" -eq 0 ]; then
   # Side by side, because `npm run status` waits only 30 seconds.
-  check_groups &
+  ask_brokers unread.awk "the consumer groups" &
+  ask_brokers hanging.awk "the open transactions" &
+  transactions=$!
   [ ! -e "$SCRIPTS/client-acls" ] || check_rights
+  wait "$transactions" || problems=1
   wait
 fi
 exit $problems

@@ -48,6 +48,7 @@ const otherFiles = [
   "request.sh",
   "protocol.awk",
   "unread.awk",
+  "hanging.awk",
 ] as const;
 
 const jobScripts = (name: string) => readFiles(import.meta.dirname, [name, "tool.sh"]);

@@ -93,3 +93,17 @@ function encoded(text,  string, i, byte) {
   }
   return string
 }
+
+# Asks the broker `first` for Metadata of no topic (0) or of all (-1), and sets `brokers` and `broker_with_id`. The topics are left to read.
+function find_brokers(topics,  count, id, host) {
+  ask(first, 3, 1, 0, put(topics, 4))
+  for (count = integer(4); count > 0; count--) {
+    id = integer(4)
+    host = decoded(take_string())
+    if (host !~ /^[A-Za-z0-9.-]+$/) give_up("names a broker \"" host "\", which is not a host name")
+    broker_with_id[id] = host " " integer(4)
+    brokers[broker_with_id[id]] = 1
+    take_string() # rack
+  }
+  take(4) # controller
+}

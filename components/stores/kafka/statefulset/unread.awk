@@ -8,7 +8,7 @@
 BEGIN {
   getline included < event_topics
   getline excluded < event_topics
-  find_brokers()
+  find_brokers(0)
   for (broker in brokers) find_positions(broker)
   if (!topic_count) exit
   find_retentions()
@@ -21,18 +21,6 @@ BEGIN {
   for (key in position) judge(key)
   for (group in findings) if (++reported <= 10) report(group)
   if (reported > 10) print "warning: [messages-unread] " reported - 10 " more consumer groups have unread messages and no members"
-}
-
-# Metadata, of no topic.
-function find_brokers(  count, host) {
-  ask(first, 3, 1, 0, put(0, 4))
-  for (count = integer(4); count > 0; count--) {
-    take(4) # ID
-    host = decoded(take_string())
-    if (host !~ /^[A-Za-z0-9.-]+$/) give_up("names a broker \"" host "\", which is not a host name")
-    brokers[host " " integer(4)] = 1
-    take_string() # rack
-  }
 }
 
 # ListGroups and OffsetFetch, of the empty groups that this broker coordinates. Debezium and the search workers commit no offsets.
@@ -185,12 +173,15 @@ function report(group,  count, topics, i, text, name, is_plain) {
 
 function finding(of_topic, topic,  text) {
   text = "In the topic " decoded(topic) ", " (has_markers(topic) ? "up to " : "")
-  if (deleted[of_topic]) return text sprintf("%.0f messages were deleted unread, and %.0f are left to read.", deleted[of_topic], unread[of_topic])
-  text = text sprintf("%.0f messages are unread", unread[of_topic])
+  if (deleted[of_topic]) return text messages(deleted[of_topic], "was", "were") " deleted unread, and " sprintf("%.0f", unread[of_topic]) \
+    (unread[of_topic] == 1 ? " is" : " are") " left to read."
+  text = text messages(unread[of_topic], "is", "are") " unread"
   if (is_large[of_topic]) return text ". They fill over half of a partition's retention.bytes, beyond which Kafka deletes them."
   return text ", some for more than " duration(patience[topic]) "." \
     (topic in kept_seconds ? " Kafka deletes them after " duration(kept_seconds[topic]) "." : "")
 }
+
+function messages(count, singular, plural) { return count == 1 ? "1 message " singular : sprintf("%.0f messages %s", count, plural) }
 
 function duration(seconds) {
   if (seconds < 120) return int(seconds) " seconds"

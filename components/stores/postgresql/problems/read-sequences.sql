@@ -29,7 +29,7 @@ begin
     ), domain_default as materialized (
       select domain.oid as type, refobjid as sequence from domain join dependency on (classid, objid) = ('pg_type'::regclass, domain.oid)
        where strpos(typdefaultbin::text, '{OPEXPR') = 0
-    ), fed (sequence, relation, attribute) as materialized (
+    ), filled (sequence, relation, attribute) as materialized (
       -- Serial and identity columns, and OWNED BY.
       select objid, refobjid, refobjsubid from dependency where refobjsubid > 0 and objid in (select seqrelid from pg_sequence)
       union
@@ -39,6 +39,13 @@ begin
       union
       select domain_default.sequence, attrelid, attnum from domain_default join pg_attribute on atttypid = type join pg_class on oid = attrelid
        where exists (table domain_default) and not atthasdef and relkind in ('r', 'p')
+    ), fed as (
+      table filled
+      union all
+      -- A foreign key must hold the same numbers. Its operators differ if its type is not that of the key.
+      select filled.sequence, conrelid, referring from pg_constraint cross join unnest(conkey, confkey) as pair (referring, referred)
+        join filled on (relation, attribute) = (confrelid, referred)
+       where contype = 'f' and conpfeqop <> conppeqop
     ), fed_column as materialized (
       -- OFFSET keeps the planner from reading all columns of all tables.
       select * from fed, lateral (select attname, attidentity, atttypid, atttypmod, attinhcount from pg_attribute

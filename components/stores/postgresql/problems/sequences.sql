@@ -17,7 +17,7 @@ select format('do %L', $$
 
 select format('%s: [sequence-limit] in database %I, the sequence %s%s %s. %s',
          case when remaining = 0 then 'failure' else 'warning' end, datname, seqrelid::regclass,
-         ' of the column ' || relation::regclass || '.' || quote_ident(attname),
+         ' for the column ' || relation::regclass || '.' || quote_ident(attname),
          case when remaining = 0 then format('has reached its limit of %s, so inserts fail', bound)
               else format('has used %s%% of its range, and has %s values left until %s', floor(used * 100), remaining, bound) end,
          case when statement = '' then 'No integer type is larger, so restart the sequence in a range that its table does not use'

@@ -1,11 +1,12 @@
 ConfigMap nx-broker/nx-kafka:
   apiVersion: v1
   data:
-    check.sh: components/stores/kafka/statefulset/check.sh 6fd453901c81
+    check.sh: components/stores/kafka/statefulset/check.sh 222737396010
     cluster-id: AAAAAAAAQACAAAAAAAAAAA
     event-topics: |+
       nx_seller_core[.]public[.].+|nx_seller_core[.]pricing[.].+|nx_seller_core[.]allocation[.].+|nx_seller_core[.]inventory[.].+|nx_seller_core[.]finance[.].+|nx_seller_core[.]payment[.].+|nx_seller_core[.]sale[.].+|nx_seller_core[.]debezium[.].+|__debezium-heartbeat[.]nx_seller_core
 
+    hanging.awk: components/stores/kafka/statefulset/hanging.awk b3f259089262
     init.sh: components/stores/kafka/statefulset/init.sh b75e7f4d04bb
     log4j2.yaml: components/stores/kafka/statefulset/log4j2.yaml 2e43c874fa2f
     offsets-topic.properties: |
@@ -13,7 +14,7 @@ ConfigMap nx-broker/nx-kafka:
       delete.retention.ms=3600000
       segment.bytes=2097152
     offsets-topic.sh: components/stores/kafka/statefulset/offsets-topic.sh 8b65c1cbf0f3
-    protocol.awk: components/stores/kafka/statefulset/protocol.awk 1c817401a510
+    protocol.awk: components/stores/kafka/statefulset/protocol.awk 2807693ae620
     quorum.sh: components/stores/kafka/statefulset/quorum.sh 766b8199cc18
     replication.sh: components/stores/kafka/statefulset/replication.sh 482280cb47ef
     request.sh: components/stores/kafka/statefulset/request.sh fe8aaf194a6e
@@ -65,7 +66,7 @@ ConfigMap nx-broker/nx-kafka:
     topics.sh: components/stores/kafka/statefulset/topics.sh 32f26584bb20
     unread-hours: |
       24
-    unread.awk: components/stores/kafka/statefulset/unread.awk 81d5efd71ddd
+    unread.awk: components/stores/kafka/statefulset/unread.awk cd8eb944dd0c
     users.sh: components/stores/kafka/statefulset/users.sh 8b71cf219ce7
   kind: ConfigMap
   metadata:

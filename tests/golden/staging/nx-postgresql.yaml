@@ -90,7 +90,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     init-primary.sh: components/stores/postgresql/statefulset/init-primary.sh 4d4bb0a22fbb
     init-replica.sh: components/stores/postgresql/statefulset/init-replica.sh fbf8f7026ba2
     late-replicas.sql: components/stores/postgresql/problems/late-replicas.sql 2b854e8f10e5
-    lock-queues.sql: components/stores/postgresql/problems/lock-queues.sql 0ac95ecffe9b
+    lock-queues.sql: components/stores/postgresql/problems/lock-queues.sql e2ce5a4a9e16
     lost-commits.sql: components/stores/postgresql/statefulset/lost-commits.sql 47b1793cadfb
     old-transactions.sql: components/stores/postgresql/problems/old-transactions.sql 8b38747a03f4
     ownership.sql: components/stores/postgresql/ownership.sql abbcda0ba00d
@@ -99,8 +99,8 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     primary-problems.sql: components/stores/postgresql/problems/primary-problems.sql fe1059bb8bba
     problems.sh: components/stores/postgresql/problems/problems.sh bf8be1afd565
     promote.sh: components/stores/postgresql/statefulset/promote.sh 7940a5844509
-    read-sequences.sql: components/stores/postgresql/problems/read-sequences.sql c583622c642f
-    sequences.sql: components/stores/postgresql/problems/sequences.sql 1f96528a34f7
+    read-sequences.sql: components/stores/postgresql/problems/read-sequences.sql a9505fc73175
+    sequences.sql: components/stores/postgresql/problems/sequences.sql e431b88089e9
     session.sql: components/stores/postgresql/problems/session.sql 1714c2b8fc76
     standby.sh: components/stores/postgresql/statefulset/standby.sh 2ccf6aa2d67b
     start-primary.sh: components/stores/postgresql/statefulset/start-primary.sh 3114799fa148

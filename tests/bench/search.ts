@@ -64,7 +64,8 @@ async function fifty(): Promise<Measurement[]> {
   const delay = async () => median((await ask<{ delays: number[] }>("delays", "20", count)).delays);
   await forNotes(
     (table) =>
-      `set role nx_seller_operator; create table ${table} (id int primary key, title text); insert into ${table} values (1, 'first')`,
+      `begin; set role nx_seller_operator; create table ${table} (id int primary key, title text); commit;
+       insert into ${table} values (1, 'first')`,
   );
   // Until Kafka has made their topics.
   await delay();

@@ -51,9 +51,10 @@ describe("the page about events shows", () => {
     const columns = types.map(({ type }, index) => `c${String(index)} ${type}`);
     await query(
       "create type sale.order_status as enum ('new', 'paid'); create type sale.address as (street text, city text);" +
-        `create table sale.all_types (id int primary key, ${columns.join(", ")});` +
-        `insert into sale.all_types values (1, ${types.map(({ sql: value }) => value).join(", ")})`,
+        `create table sale.all_types (id int primary key, ${columns.join(", ")})`,
     );
+    // The layer would send rows a second time if they were in the transaction that creates their table.
+    await query(`insert into sale.all_types values (1, ${types.map(({ sql: value }) => value).join(", ")})`);
     const [message] = await read("kafkajs", "sale.all_types", 1);
     if (message === undefined) throw new Error("no message");
     const texts = columnTexts(message);
@@ -124,8 +125,10 @@ describe("the page about events shows", () => {
     await query(
       "create table sale.documents (id int primary key, title text, body text, tags text[], data bytea, extra jsonb);" +
         "alter table sale.documents alter body set storage external, alter tags set storage external, " +
-        "alter data set storage external, alter extra set storage external;" +
-        `insert into sale.documents values (1, 'a', ${large}, array[${large}], ${large}::bytea, to_jsonb(${large}));` +
+        "alter data set storage external, alter extra set storage external",
+    );
+    await query(
+      `insert into sale.documents values (1, 'a', ${large}, array[${large}], ${large}::bytea, to_jsonb(${large}));` +
         "update sale.documents set title = 'b'",
     );
     const [, update] = await read("kafkajs", "sale.documents", 2);
@@ -151,8 +154,10 @@ describe("the page about events shows", () => {
       "alter table sale.columns alter c type text",
       "alter table sale.columns drop b",
     ];
-    for (const [index, step] of steps.entries())
-      await query(`${step}; insert into sale.columns values (${String(index)}, 7)`);
+    for (const [index, step] of steps.entries()) {
+      const insert = `insert into sale.columns values (${String(index)}, 7)`;
+      await query(index === 0 ? `begin; ${step}; commit; ${insert}` : `${step}; ${insert}`);
+    }
     const messages = inOrder(await read("kafkajs", "sale.columns", steps.length));
     expectExample(
       "columns",
@@ -169,9 +174,9 @@ describe("a partitioned table", () => {
     await query(
       "create table sale.readings (id int, at date, value int, primary key (id, at)) partition by range (at);" +
         "create table sale.readings_2025 partition of sale.readings for values from ('2025-01-01') to ('2026-01-01');" +
-        "create table sale.readings_2026 partition of sale.readings for values from ('2026-01-01') to ('2027-01-01');" +
-        "insert into sale.readings values (1, '2025-02-01', 1), (2, '2026-02-01', 2)",
+        "create table sale.readings_2026 partition of sale.readings for values from ('2026-01-01') to ('2027-01-01')",
     );
+    await query("insert into sale.readings values (1, '2025-02-01', 1), (2, '2026-02-01', 2)");
     await read("kafkajs", "sale.readings", 2);
     await snapshot("sale.readings", "sale.readings_2025", "sale.readings_2026");
     const messages = await read("kafkajs", "sale.readings", 4);
@@ -198,10 +203,8 @@ describe("a partitioned table", () => {
 
 describe("a row", () => {
   test("of NaN and Infinity does not stop the others", async () => {
-    await query(
-      "create table sale.measurements (id int primary key, value numeric not null);" +
-        "insert into sale.measurements values (1, 'NaN'), (2, 'Infinity'), (3, '-Infinity'), (4, 1.0)",
-    );
+    await query("create table sale.measurements (id int primary key, value numeric not null)");
+    await query("insert into sale.measurements values (1, 'NaN'), (2, 'Infinity'), (3, '-Infinity'), (4, 1.0)");
     await read("kafkajs", "sale.measurements", 4);
     await snapshot("sale.measurements");
     const messages = await read("kafkajs", "sale.measurements", 8);

@@ -53,7 +53,8 @@ afterAll(async () => {
 test("a snapshot that takes longer than PostgreSQL waits for an answer is read once", async () => {
   const reader = "select active_pid from pg_replication_slots where slot_name = 'nx_debezium'";
   const operations = (): string[] => rows.lines.filter(({ key }) => key?.id === firstId).map(({ op }) => op);
-  await sql(`create table ${slow} (id int primary key); insert into ${slow} values (${String(firstId)})`);
+  await sql(`create table ${slow} (id int primary key)`);
+  await sql(`insert into ${slow} values (${String(firstId)})`);
   const rows = start<ChangeEvent>("follow", `nx_seller_core.${slow}`);
   await eventually(() => operations().length === 1, repaired);
   const before = await sql(reader);

@@ -10,7 +10,8 @@ const pool = new pg.Pool({ ...postgresqlOptions(), connectionTimeoutMillis: 5000
   "error",
   ignore,
 );
-await pool.query('create table public."Ticket" (id int primary key); insert into public."Ticket" values (0)');
+await pool.query('create table public."Ticket" (id int primary key)');
+await pool.query('insert into public."Ticket" values (0)');
 
 const retry = { retries: 100, maxRetryTime: 2000 };
 const consumer = new Kafka({ ...kafkaOptions(), retry, logLevel: logLevel.NOTHING }).consumer({

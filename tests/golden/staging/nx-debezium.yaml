@@ -3,44 +3,46 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
   data:
     blockers.sql: components/stores/common/blockers.sql fc7dcf6dff12
     catalog.sql: components/stores/debezium/capture/in-statement/catalog.sql 660d0d42c848
-    cdc.sql: components/stores/debezium/capture/cdc.sql a7a38e0e7126
+    cdc.sql: components/stores/debezium/capture/cdc.sql deb735e4c562
     connector-caches.sql: components/stores/debezium/capture/after-commit/connector-caches.sql 562269ebf3cf
     declaration.sql: components/stores/debezium/capture/in-statement/declaration.sql 0c732253d99c
-    dispatcher.sql: components/stores/debezium/capture/in-statement/dispatcher.sql e48d81904049
+    dispatcher.sql: components/stores/debezium/capture/in-statement/dispatcher.sql 946081ee88b1
     existing-tables.sql: components/stores/debezium/capture/install/existing-tables.sql e26f0a2c9aaf
-    follow.sql: components/stores/debezium/capture/after-commit/follow.sql b7634590a564
+    follow.sql: components/stores/debezium/capture/after-commit/follow.sql 9e6e46c1cb87
     freshness.sql: components/stores/debezium/capture/after-commit/freshness.sql f034462cef36
-    gaps.sql: components/stores/debezium/capture/after-commit/gaps.sql 2989e5a652b4
+    gaps.sql: components/stores/debezium/capture/after-commit/gaps.sql d99d5fa63ec4
     heartbeat.sql: components/stores/debezium/capture/after-commit/heartbeat.sql 9d123049c67b
     interrupted-copy.sql: components/stores/debezium/capture/after-commit/interrupted-copy.sql b3a5b95d0237
-    journal.sql: components/stores/debezium/capture/in-statement/journal.sql 495835906481
-    known-tables.sql: components/stores/debezium/capture/after-commit/known-tables.sql 2d0140d84673
+    journal.sql: components/stores/debezium/capture/in-statement/journal.sql c971245d1cbd
+    known-tables.sql: components/stores/debezium/capture/after-commit/known-tables.sql a494c17059ba
     limits.sql: components/stores/debezium/capture/status/limits.sql 31828850e7e5
     locks.sql: components/stores/common/locks.sql f2e0733c5413
     lost-worker.sql: components/stores/debezium/capture/after-commit/lost-worker.sql a93aaa40576f
     messages.sql: components/stores/debezium/capture/status/messages.sql 4116e672edda
     notices.sql: components/stores/debezium/capture/after-commit/notices.sql b10d80d504da
     obstacles.sql: components/stores/debezium/capture/in-statement/obstacles.sql 0619058aaadf
+    pending-commits.sql: components/stores/debezium/capture/after-commit/pending-commits.sql 2873d9c79ca2
     problems.sql: components/stores/debezium/capture/status/problems.sql cc315c0856a8
     publication.sql: components/stores/debezium/capture/install/publication.sql 6356f40621f9
-    read-journal.sql: components/stores/debezium/capture/after-commit/read-journal.sql cedb1b20e5cb
+    read-journal.sql: components/stores/debezium/capture/after-commit/read-journal.sql 2be5d08e21bf
     read-rights.sql: components/stores/debezium/capture/in-statement/read-rights.sql b838d211c007
+    repairs.sql: components/stores/debezium/capture/after-commit/repairs.sql f7f17eb5f08e
     replica-identity.sql: components/stores/debezium/capture/in-statement/replica-identity.sql 1a590df3e9a1
-    reports.sql: components/stores/debezium/capture/status/reports.sql 8e391b2a9e36
-    requests.sql: components/stores/debezium/capture/after-commit/requests.sql db26477b0ddf
+    reports.sql: components/stores/debezium/capture/status/reports.sql 2a533adf6ac6
+    requests.sql: components/stores/debezium/capture/after-commit/requests.sql 352e091eddd5
     returned-schemas.sql: components/stores/debezium/capture/in-statement/returned-schemas.sql ec1b2c2af32e
-    shape.sql: components/stores/debezium/capture/in-statement/shape.sql ead20782499f
+    shape.sql: components/stores/debezium/capture/in-statement/shape.sql 39736be6e775
     signals.sql: components/stores/debezium/capture/after-commit/signals.sql e04ba9b6fc0d
-    snapshots.sql: components/stores/debezium/capture/after-commit/snapshots.sql cbaea80b13ee
+    snapshots.sql: components/stores/debezium/capture/after-commit/snapshots.sql 031ca7c7e160
     sql-job.sh: components/stores/common/sql-job.sh ccbfe052550c
     stale-slot.sql: components/stores/debezium/capture/after-commit/stale-slot.sql 188d0c8e31c5
     statement-text.sql: components/stores/debezium/capture/in-statement/statement-text.sql d9a35f6f5665
     topic-names.sql: components/stores/debezium/capture/in-statement/topic-names.sql 7643a868702a
     types.sql: components/stores/debezium/capture/in-statement/types.sql 2101c285b347
     unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
-    upgrade-journal.sql: components/stores/debezium/capture/install/upgrade-journal.sql bb625122b06b
+    upgrade-journal.sql: components/stores/debezium/capture/install/upgrade-journal.sql 21e22920fa81
     upgrade-state.sql: components/stores/debezium/capture/install/upgrade-state.sql aa52f462f758
-    upgrade-tables.sql: components/stores/debezium/capture/install/upgrade-tables.sql d101630cbc69
+    upgrade-tables.sql: components/stores/debezium/capture/install/upgrade-tables.sql d68867889011
   kind: ConfigMap
   metadata:
     labels:
@@ -409,7 +411,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 6293d77958572480944292074ac81392a39ddf920b9320c0c93d24a721467d07
+          checksum/files: 6ad89f31754d09a5d8ff146b93c8fe7877308bb30ec18573b4515f5d0dac4816
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -90,7 +90,15 @@ test("many tables without a key share one signal, also in the signal table of 0.
     `create table sale.${name} (id int); insert into debezium.added_table values ('sale.${name}'::regclass)`;
   run(`${names.map(add).join("; ")}; call debezium.send_added_tables(); select debezium.signal_next()`);
   expect(JSON.parse(primary.sql("select json_agg(data::json) from debezium.signal"))).toEqual([
-    { type: "blocking", "data-collections": [...names.map((name) => `sale\\.${name}`), "debezium\\.snapshot_end"] },
+    {
+      type: "blocking",
+      "data-collections": [
+        "debezium\\.snapshot_start",
+        ...names.map((name) => `sale\\.${name}`),
+        "debezium\\.snapshot_end",
+      ],
+      "additional-conditions": [expect.objectContaining({ "data-collection": "debezium.snapshot_start" })],
+    },
   ]);
 });
 

@@ -92,7 +92,9 @@ test("the unread journal, the notices, the gaps and the requests of 0.7.0 surviv
 
 // docs/move-postgresql.md compares the checksums of these two dumps.
 test("a superuser's dump is restored exactly, with the DDL statements that nobody has evaluated yet", async () => {
-  await migrate("create table sale.t as select 1 as id; alter table sale.t add note text default ''");
+  // The restored type has another OID, which must not look like a change of the key.
+  await migrate(`create type sale.kind as enum ('a'); create table sale.t (id sale.kind primary key);
+                 insert into sale.t values ('a'); alter table sale.t add note text default ''`);
   await superuser("create database moved");
   const { primary } = database.pair;
   const shell = (command: string) => primary.run("env", "PGUSER=postgres", "sh", "-c", command);

@@ -75,10 +75,10 @@ beforeAll(async () => {
   [brokers, pod] = [new Brokers(await Container.of(kafka), 25523), await Container.of(debezium)];
   await database.start();
   await brokers.start(settings.kafka, ["capture"]);
-  const created = primary.sql(`create extension citext; create extension hstore;
+  const created = primary.sql(`begin; create extension citext; create extension hstore;
     create type sale.order_status as enum ('new', 'paid'); create type sale.address as (street text, city text);
     create table sale.kinds (id int primary key, ${columns.map(({ type }, n) => `"${n} ${type}" ${type}`).join()});
-    insert into sale.kinds values (1, ${columns.map(({ sql }) => sql).join()})`);
+    commit; insert into sale.kinds values (1, ${columns.map(({ sql }) => sql).join()})`);
   expect(created).toBe("");
 
   const files = readFiles(path.resolve(import.meta.dirname, "../../../components/stores/debezium"), [

@@ -7,6 +7,7 @@ import { debeziumVersion } from "../../../components/stores/debezium/capture/pod
 import type { Image } from "../../../tools/local/images/image.ts";
 import { examplesIn } from "../../support/clients-page.ts";
 import { eventually } from "../../support/eventually.ts";
+import { holdCommit } from "../capture/held-commit.ts";
 import { SearchDatabase } from "../search/servers.ts";
 import { capturedSchemas, Connector, topicPrefix, type Message } from "./connector.ts";
 import { expectedRows, type Row } from "./expected-rows.ts";
@@ -61,8 +62,6 @@ export class Capture {
     await this.database.start();
     this.prepare();
     [this.application, this.superuser] = [await this.database.connect(), await this.database.connect("postgres")];
-    // A commit that waits for the disk can reach Debezium before it is visible in the catalog: see "Limits of a copy" in docs/events.md.
-    await this.application.query("set synchronous_commit = off");
     this.application.on(
       "notice",
       ({ severity, message = "" }) => severity === "WARNING" && this.warnings.push(message),
@@ -98,6 +97,12 @@ export class Capture {
   async write(statements: string): Promise<void> {
     await this.application.query(statements);
     await this.settle();
+  }
+
+  /** Runs statements as the application. Their commit is in the WAL, but not visible, until `action` has ended. */
+  hold(statements: string, action: () => Promise<unknown>): Promise<void> {
+    const application = (text: string) => this.application.query(text);
+    return holdCommit((text) => this.column(text), application, statements, action);
   }
 
   /** The first column of a superuser's query. */

@@ -7,6 +7,7 @@ import { testHistories } from "./suites/histories.ts";
 import { testMigrations } from "./suites/migrations.ts";
 import { testNulls } from "./suites/nulls.ts";
 import { testObstacles } from "./suites/obstacles.ts";
+import { testRaces } from "./suites/races.ts";
 import { testTypes } from "./suites/types.ts";
 
 describe.each([
@@ -23,6 +24,7 @@ describe.each([
   describe("types:", () => testTypes(capture));
   describe("migrations:", () => testMigrations(capture));
   describe("caches:", () => testCaches(capture));
+  describe("races:", () => testRaces(capture));
   describe("histories:", () => testHistories(capture));
   describe("obstacles:", () => testObstacles(capture));
 });

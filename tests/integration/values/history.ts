@@ -87,9 +87,7 @@ export class History {
     if (kind < 14) return `update TABLE set ${assigned(this.#pick(this.#columns))} ${some}`;
     if (kind < 17) return `delete from TABLE ${some}`;
     if (kind < 18) return "truncate TABLE";
-    // All columns get new values, because an unchanged large value beside a new key is a documented limit.
-    const moved = `${this.#key} = -${this.#key}, month = ${this.#pick(this.#months)}`;
-    return `update TABLE set ${moved}, ${this.#columns.map(assigned).join()} ${some}`;
+    return `update TABLE set ${this.#key} = -${this.#key}, month = ${this.#pick(this.#months)} ${some}`;
   }
 
   /** Adds a column to the model, and returns its definition. */

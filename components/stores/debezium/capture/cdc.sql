@@ -97,6 +97,7 @@ commit;
 begin;
 \ir upgrade-tables.sql
 \ir freshness.sql
+\ir pending-commits.sql
 \ir gaps.sql
 \ir heartbeat.sql
 \ir known-tables.sql
@@ -104,8 +105,9 @@ begin;
 \ir requests.sql
 \ir snapshots.sql
 \ir interrupted-copy.sql
-\ir follow.sql
 \ir notices.sql
+\ir repairs.sql
+\ir follow.sql
 \ir limits.sql
 \ir connector-caches.sql
 \ir lost-worker.sql

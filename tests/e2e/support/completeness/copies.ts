@@ -60,14 +60,17 @@ const schema = `
   create policy gate on ${large} using (id <> 20000 or test.pass());
   create table ${small} (id int primary key, ${version}, spare text);
   create table ${keyless} (${version});
-  ${fillLarge}; insert into ${small} values (0); insert into ${keyless} select from generate_series(1, 100);
   ${Object.values(keys)
     .map(
-      (
-        [type, value],
-        index,
-      ) => `create table ${keyed[index]} (shop boolean, id ${type}, ${version}, primary key (shop, id));
-        insert into ${keyed[index]} select n % 2 = 0, ${value} from generate_series(1, 5000) n;`,
+      ([type], index) => `create table ${keyed[index]} (shop boolean, id ${type}, ${version}, primary key (shop, id));`,
+    )
+    .join("\n")}`;
+
+/** These are in a later transaction than the schema, so that the layer starts no snapshot of its own. */
+const rows = `set role nx_seller_operator; ${fillLarge}; insert into ${small} values (0); insert into ${keyless} select from generate_series(1, 100);
+  ${Object.values(keys)
+    .map(
+      ([, value], index) => `insert into ${keyed[index]} select n % 2 = 0, ${value} from generate_series(1, 5000) n;`,
     )
     .join("\n")}`;
 
@@ -86,6 +89,7 @@ export class Copies {
 
   async start(): Promise<void> {
     await Promise.all([this.#pod.start(), this.#sql(schema)]);
+    await this.#sql(rows);
     const page = readFileSync(join(import.meta.dirname, "../../../../docs/events.md"), "utf8");
     const input = examplesIn(page).find(({ file }) => file === "copy.mjs")?.text;
     await exec(named, ["sh", "-c", "mkdir -p /tmp/application && cat >/tmp/application/copy.mjs"], { input });

@@ -16,6 +16,9 @@ const transactionsPerRound = 2;
 const without = (rows: readonly string[], others: readonly string[]) => rows.filter((row) => !others.includes(row));
 
 export function testHistories(capture: Capture): void {
+  /** A table with a generated column needs a blocking snapshot, which the layer does not start by itself on Debezium 3.0. */
+  const isRepairable = (creation: string) => capture.version !== "3.0" || !creation.includes("generated always");
+
   /** The lines of `status`, except the list of what Debezium cannot carry. */
   const reports = async () =>
     [...(await capture.problems()), ...(await capture.notices())].filter(
@@ -48,7 +51,11 @@ export function testHistories(capture: Capture): void {
         const retypes = capture.version !== "3.7" ? "anywhere" : isBehind ? "never" : "first";
         if (isBehind) await capture.connector.stop();
         for (let transaction = 0; transaction < transactionsPerRound; transaction++) {
-          for (const history of histories) await capture.application.query(history.next(retypes));
+          const statements = histories.map((history) => history.next(retypes));
+          // The first transactions create the tables with rows, and Debezium reads them before their commit is visible.
+          const held = round + transaction === 0 ? statements.filter(isRepairable) : [];
+          if (held.length > 0) await capture.hold(held.join(";\n"), () => capture.settle());
+          for (const each of without(statements, held)) await capture.application.query(each);
           if (!isBehind) await capture.settle();
         }
         if (isBehind) await capture.restart();

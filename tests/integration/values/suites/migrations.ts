@@ -29,8 +29,9 @@ export function testMigrations(capture: Capture): void {
     [
       "an enum that is made again before Debezium has met it",
       "notices",
-      "select",
-      `${withEnum}; alter table sale.orders alter step type text; drop type sale.step; create type sale.step as enum ('new', 'canceled');
+      "create type sale.step as enum ('new', 'held', 'canceled'); create table sale.orders (id int primary key, step sale.step not null)",
+      `insert into sale.orders values (1, 'canceled');
+       alter table sale.orders alter step type text; drop type sale.step; create type sale.step as enum ('new', 'canceled');
        alter table sale.orders alter step type sale.step using step::sale.step`,
     ],
     [

@@ -67,7 +67,8 @@ export function testNulls(capture: Capture): void {
 
   test("a message key still has the default in place of NULL, so that it stays in its partition", async () => {
     await capture.restart();
-    await capture.write("create table sale.codes (code int unique default 7); insert into sale.codes values (null)");
+    await capture.write("create table sale.codes (code int unique default 7)");
+    await capture.write("insert into sale.codes values (null)");
     expect(capture.messages("sale.codes")).toMatchObject([{ key: '{"code":7}' }]);
     expect(capture.copyOf("sale.codes")).toEqual([{ code: null }]);
   });

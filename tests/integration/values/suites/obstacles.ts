@@ -90,7 +90,8 @@ export function testObstacles(capture: Capture): void {
     if (!stops.includes(capture.version)) {
       test(`${name} is accepted, and does no harm`, async () => {
         await capture.connector.stop();
-        await run(`${first}; ${last}; insert into ${table} values (1)`);
+        await run(`${first}; ${last}`);
+        await run(`insert into ${table} values (1)`);
         await capture.restart();
         await expectEqualCopy();
         expect([...capture.warnings, ...(await capture.problems()), ...(await capture.notices())]).toEqual([]);

@@ -49,8 +49,9 @@ export function testTypes(capture: Capture): void {
     for (const type of ["sale.state", 'sale."Kind"', 'public."Sort"', 'public."Tag"', "public.attributes"])
       await capture.application.query(`create type ${type} as enum ('a')`);
     for (const { table, type, value } of columns) {
-      await capture.application.query(`create table ${table} (id int primary key, n int, value ${type});
-        insert into ${table} values (1, 1, ${value}); update ${table} set n = 2`);
+      await capture.application.query(`create table ${table} (id int primary key, n int, value ${type})`);
+      // In the same transaction, the layer would send the row again, which hides what the changes have carried.
+      await capture.application.query(`insert into ${table} values (1, 1, ${value}); update ${table} set n = 2`);
     }
     const wrong = new Set<string>();
     for (const statement of ["select", "call debezium.send_tables()"]) {
@@ -75,9 +76,8 @@ export function testTypes(capture: Capture): void {
   test("floating-point numbers keep their digits in a database that rounds its output", async () => {
     await capture.column("alter database nx_seller_core set extra_float_digits = -10");
     await capture.restart();
-    await capture.write(
-      "create table sale.sums (id int primary key, total float8); insert into sale.sums values (1, 0.1::float8 + 0.2)",
-    );
+    await capture.write("create table sale.sums (id int primary key, total float8)");
+    await capture.write("insert into sale.sums values (1, 0.1::float8 + 0.2)");
     await capture.column("alter database nx_seller_core reset extra_float_digits");
     expect(capture.copyOf("sale.sums")).toEqual([{ id: 1, total: 0.1 + 0.2 }]);
   });
@@ -100,12 +100,13 @@ export function testTypes(capture: Capture): void {
 
   test("the notice names the tables whose keys give a wrong copy, and no tsvector", async () => {
     await capture.write(`create table sale.included (id int, total int not null, primary key (id) include (total));
-      insert into sale.included values (1, 10), (2, 20); update sale.included set total = 11; delete from sale.included where id = 2;
       create table sale.deferred (id int primary key deferrable);
+      create table sale.computed (n int, derived int generated always as (n) stored primary key);
+      create table sale.words (id int primary key, derived tsvector generated always as (to_tsvector('simple', id::text)) stored)`);
+    await capture.write(`
+      insert into sale.included values (1, 10), (2, 20); update sale.included set total = 11; delete from sale.included where id = 2;
       insert into sale.deferred values (1), (2); update sale.deferred set id = id + 1;
-      create table sale.computed (n int, derived int generated always as (n) stored primary key); insert into sale.computed values (1), (2);
-      create table sale.words (id int primary key, derived tsvector generated always as (to_tsvector('simple', id::text)) stored);
-      insert into sale.words values (1)`);
+      insert into sale.computed values (1), (2); insert into sale.words values (1)`);
     const [notice = ""] = await capture.notices();
     for (const table of ["sale.included", "sale.deferred", "sale.computed", "sale.words"]) {
       const { copy, database } = await capture.compare(table, ["derived"]);

@@ -86,6 +86,7 @@ begin
     perform debezium.note_failure();
   else
     update debezium.reader set is_blocking = false where is_blocking;
+    perform debezium.withdraw_repairs();
     perform debezium.signal_next() where not debezium.is_late();
   end if;
 end $$;
@@ -103,8 +104,9 @@ begin
   perform debezium.note_skipping() where skips_bad_events;
   -- Progress comes before the last step, which takes a snapshot without progress for a failed one.
   perform debezium.note_progress();
-  -- Notices end first, because that step needs the finished requests.
+  -- The next two steps need the finished requests, which the third deletes.
   perform debezium.end_notices(confirmed);
+  perform debezium.request_second_passes(confirmed);
   perform debezium.end_requests(confirmed);
   perform debezium.signal_if_idle(confirmed);
 end $$;

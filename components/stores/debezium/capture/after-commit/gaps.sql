@@ -21,12 +21,14 @@ insert into debezium.reader select where not exists (select from debezium.reader
 
 -- Without an offset, Debezium takes a snapshot of all tables and then streams from the end of the WAL. It reads this empty table first,
 -- with a query that counts such starts. The counter is a sequence, because Debezium rolls the transaction back. It uses setval(), because
--- nextval() would skip numbers after a crash.
+-- nextval() would skip numbers after a crash. The query then waits until the commits before the stream's start are visible.
 create table if not exists debezium.snapshot_start (id integer primary key);
 create sequence if not exists debezium.starts minvalue 0;
 create or replace function debezium.note_start() returns boolean
   language sql security definer set search_path = pg_catalog, pg_temp as $$
-  select setval('debezium.starts', last_value + 1) > 0 from debezium.starts
+  select setval('debezium.starts', last_value + 1) from debezium.starts;
+  select debezium.await_commits(null);
+  select true
 $$;
 
 create or replace function debezium.unnoticed_starts() returns bigint

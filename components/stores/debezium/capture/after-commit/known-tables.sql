@@ -9,7 +9,8 @@ create table if not exists debezium.known_table (
   columns text[],
   key text[],
   -- The table was a partition, and has not been sent since. Nobody can have a complete copy of it, so it gets notices instead of gaps.
-  is_detached boolean not null default false
+  is_detached boolean not null default false,
+  key_types regtype[] -- This belongs to the shape too. Releases before 0.8.0 did not record it.
 );
 create table if not exists debezium.known_partition (id regclass primary key, root regclass not null);
 
@@ -31,7 +32,7 @@ declare
   has_rows constant boolean := change.has_rows or change.has_pages is true and not known.is_detached;
 begin
   update debezium.known_table
-     set is_captured = false, id = null, columns = null, key = null,
+     set is_captured = false, id = null, columns = null, key = null, key_types = null,
          left_rows = has_rows or exists (select from debezium.notice where name = known.name and has_removed_rows)
                               or exists (select from debezium.lost_slot where coalesce(known.name = any (tables), true))
    where name = known.name;
@@ -61,9 +62,11 @@ begin
   if lacks_events then
     insert into debezium.request (table_id) values (change.table_id);
   end if;
-  insert into debezium.known_table (name, id, columns, key, is_detached) values (change.name, change.table_id, change.columns, change.key, is_detached)
+  insert into debezium.known_table (name, id, columns, key, key_types, is_detached)
+  values (change.name, change.table_id, change.columns, change.key, change.key_types, is_detached)
   on conflict (name) do update
-    set (is_captured, id, columns, key, is_detached) = (true, excluded.id, excluded.columns, excluded.key, excluded.is_detached);
+    set (is_captured, id, columns, key, key_types, is_detached)
+      = (true, excluded.id, excluded.columns, excluded.key, excluded.key_types, excluded.is_detached);
 end $$;
 
 -- A partition takes its rows along when it is attached, detached or dropped, and no event says so.
@@ -86,9 +89,10 @@ end $$;
 create or replace function debezium.note_columns(known debezium.known_table, change debezium.table_change) returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
-  has_new_keys constant boolean := known.key <> change.key;
+  -- If a type is dropped before Debezium has looked it up, its column is missing from the message keys of the earlier changes.
+  has_new_keys constant boolean := known.key <> change.key or known.key_types <@ change.key_types is false;
 begin
-  update debezium.known_table set columns = change.columns, key = change.key where name = known.name;
+  update debezium.known_table set columns = change.columns, key = change.key, key_types = change.key_types where name = known.name;
   -- Deletes that Debezium has not read yet would get the new key, and would then remove nothing from a copy.
   if not change.has_rows and (change.has_pages and has_new_keys) is not true then
     return;
@@ -120,7 +124,8 @@ begin
                where id = any (debezium.with_descendants(array[change.table_id])) and root <> change.table_id and not change.is_created
             ))
       where change.name is not null;
-  elsif known.name is not null and (known.columns, known.key) is distinct from (change.columns, change.key) then
+  elsif known.name is not null
+    and (known.columns, known.key, known.key_types) is distinct from (change.columns, change.key, change.key_types) then
     perform debezium.note_columns(known, change);
   end if;
 end $$;

@@ -32,6 +32,8 @@ begin
         perform debezium.note_drop(change);
       when 'values' then
         perform debezium.note_new_values(change);
+      when 'seed' then
+        perform debezium.note_seed(change);
       when 'retry' then
         -- This entry mattered only to its own transaction.
     end case;
@@ -46,12 +48,13 @@ declare
 begin
   delete from debezium.widened_table where id = table_id and shape.columns is null;
   if (shape.name is null and not exists (select from debezium.known_table where id = table_id)
-      or exists (select from debezium.known_table where (id, name, columns, key) = (table_id, shape.name, shape.columns, shape.key)))
+      or exists (select from debezium.known_table
+                  where (id, name, columns, key, key_types) = (table_id, shape.name, shape.columns, shape.key, shape.key_types)))
      and shape.root is not distinct from (select root::oid from debezium.known_partition where id = table_id) then
     return;
   end if;
-  select table_id, now(), false, shape.name, shape.root, shape.columns, shape.filled, shape.key
-    into change.table_id, change.began, change.is_created, change.name, change.root, change.columns, change.filled, change.key;
+  select table_id, now(), false, shape.name, shape.root, shape.columns, shape.filled, shape.key, shape.key_types
+    into change.table_id, change.began, change.is_created, change.name, change.root, change.columns, change.filled, change.key, change.key_types;
   -- A table that the settings add or remove is assumed to have rows, because it can get some before Debezium has the new list. Before the
   -- first heartbeat, however, the first snapshot is still to come.
   change.has_rows := case when is_init_job then exists (select from debezium.heartbeat)
@@ -62,7 +65,7 @@ end $$;
 -- After the journal's entries, their tables are compared with the catalog, because a statement with an old snapshot may not have seen
 -- its table. The init Job compares all tables: the settings may have changed, or event triggers may have been switched off.
 create or replace function debezium.read_journal(all_tables boolean default false) returns void
-  language plpgsql set search_path = pg_catalog, pg_temp set jit = off as $$
+  language plpgsql set search_path = pg_catalog, pg_temp set jit = off set plan_cache_mode = auto as $$
 declare
   entries debezium.table_change[];
   tables oid[];

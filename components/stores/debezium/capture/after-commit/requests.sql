@@ -10,7 +10,11 @@ create table if not exists debezium.request (
   failures integer not null default 0,
   due_at timestamptz not null default now(),
   ticket bigint unique, -- Identifies the attempt that Debezium is working on.
-  ended_at timestamptz -- When that attempt read the last row.
+  ended_at timestamptz, -- When that attempt read the last row.
+  -- The layer requests two kinds of snapshots by itself: see repairs.sql.
+  is_repair boolean not null default false,
+  is_second_pass boolean not null default false,
+  oldest_xid xid -- The oldest transaction that was open when an incremental first pass began.
 );
 
 create or replace function debezium.declared_tables() returns regclass[]
@@ -53,6 +57,7 @@ call pg_temp.define_view('debezium.request_state', $$
               when exists (select from debezium.signal where type = 'pause-snapshot') then 'paused'
               when ticket is not null then 'reading'
               when failures > 1 then 'failed'
-              else 'queued' end as state
+              else 'queued' end as state,
+         is_repair
     from debezium.request
 $$);

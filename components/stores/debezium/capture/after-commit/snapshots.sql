@@ -6,6 +6,8 @@
 -- Otherwise the planner could prove that the last chunk of a partitioned or inherited table is empty, and would not call note_chunk().
 alter role :"cdc_user" set constraint_exclusion = off;
 alter role :"cdc_user" set enable_partition_pruning = off;
+-- A query with a cached plan would not call before_reading() again.
+alter role :"cdc_user" set plan_cache_mode = force_custom_plan;
 
 -- This table is last in the connector's list, so each snapshot reads it last.
 create table if not exists debezium.snapshot_end (id integer primary key);
@@ -25,12 +27,31 @@ $$;
 create or replace function debezium.in_chunk() returns boolean
   language plpgsql cost 1000 set search_path = pg_catalog, pg_temp as 'begin return true; end';
 
+-- Debezium's queries call this before they read the table with this ticket. Null means all tables that have a ticket.
+-- The function is declared immutable so that the planner calls it, because a query takes its view of the rows only after it has been planned.
+create or replace function debezium.before_reading(ticket bigint) returns boolean
+  language plpgsql immutable security definer set search_path = pg_catalog, pg_temp as $$
+begin
+  -- Debezium can hold one table while it waits for the next. Nobody has asked for a repair, so it gives up before a migration could deadlock.
+  perform set_config('lock_timeout', '500ms', true) from debezium.request r where r.ticket is not null having bool_and(is_repair);
+  perform debezium.await_commits(debezium.with_descendants(array(
+    select table_id::oid from debezium.request r where r.ticket = coalesce(before_reading.ticket, r.ticket))));
+  return true;
+end $$;
+
 -- The condition of an incremental snapshot. Each subquery runs once, when it is first needed.
 create or replace function debezium.condition(ticket bigint, filter text) returns text
   language sql immutable set search_path = pg_catalog, pg_temp as $$
-  select format('(select debezium.note_chunk(%1$s, false)) and (%2$s)'
+  select format('debezium.before_reading(%1$s) and (select debezium.note_chunk(%1$s, false)) and (%2$s)'
                 ' and case when debezium.in_chunk() and (%2$s) then (select debezium.note_chunk(%1$s, true)) end',
                 ticket, coalesce(filter, 'true'))
+$$;
+
+-- Debezium 3.0 can skip changes around a blocking snapshot, so the layer's own requests avoid that method. The running version counts,
+-- because the init Job knows a new image before the worker has it.
+create or replace function debezium.blocks_safely() returns boolean
+  language sql stable set search_path = pg_catalog, pg_temp as $$
+  select regexp_match(version, '^(\d{1,4})\.(\d{1,4})')::integer[] >= '{3,7}' is true from debezium.reader
 $$;
 
 -- Chooses the snapshot method of each request. An incremental snapshot works only if Debezium can parse the table's name, and compares its
@@ -39,14 +60,16 @@ $$;
 call pg_temp.define_view('debezium.planned_request', $$
   select r.id, r.table_id, r.is_held, r.is_blocking, r.filter, r.surrogate_key, r.failures, r.due_at, r.ticket, r.ended_at,
          t.name, regexp_replace(t.name, '[[:punct:]]', '\\\&', 'g') as pattern,
-         r.is_blocking or r.failures >= 3 or t.name !~ '^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$'
+         r.is_blocking or case when r.is_second_pass then debezium.blocks_safely() else r.failures >= 3 end
+         or t.name !~ '^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$'
          or not exists (select from unnest(debezium.with_descendants(array[r.table_id::oid])) part where pg_relation_filenode(part) is not null)
          or exists (select from pg_attribute where attrelid = r.table_id and attgenerated <> '' and not attisdropped) or not coalesce((
            select r.surrogate_key is not null
                   or bool_and(a.atttypid = any ('{int2,int4,int8,numeric,text,varchar,bpchar,uuid,bool,date,timestamp,timestamptz}'::regtype[]))
              from pg_index i join pg_attribute a on a.attrelid = i.indrelid and a.attnum = any (i.indkey)
             where i.indrelid = r.table_id and i.indisprimary having count(*) > 0
-         ), false) as blocks
+         ), false) as blocks,
+         r.is_repair
     from debezium.request r join debezium.declared_table t on t.id = r.table_id
 $$);
 
@@ -57,19 +80,26 @@ declare
   first debezium.planned_request;
   chosen bigint;
 begin
-  select * into first from debezium.planned_request where not is_held and due_at <= now() order by failures, blocks, id limit 1;
-  if not found then
+  select * into first from debezium.planned_request where not is_held and due_at <= now() order by failures, is_repair, blocks, id limit 1;
+  -- A repair is left to a later heartbeat while a migration has locked one of the tables.
+  if not found or first.is_repair and exists (
+    select from pg_locks where mode = 'AccessExclusiveLock'
+       and relation in (select unnest(debezium.with_descendants(array(select table_id::oid from debezium.request where is_repair))))
+  ) then
     return;
   end if;
   -- A table whose snapshot has failed is sent by itself. An incremental snapshot is limited to 100 tables, because each of its offsets
   -- lists the remaining tables.
   for chosen in
     select min(id) from debezium.planned_request
-     where id = first.id or not is_held and (failures, first.failures, blocks) = (0, 0, first.blocks)
+     where id = first.id or not is_held and (failures, first.failures, blocks, is_repair) = (0, 0, first.blocks, first.is_repair)
        and surrogate_key is not distinct from first.surrogate_key
      group by table_id order by 1 limit case when not first.blocks then 100 end
   loop
-    update debezium.request set ticket = nextval('debezium.tickets') where id = chosen;
+    update debezium.request
+       set ticket = nextval('debezium.tickets'),
+           oldest_xid = case when not (first.blocks or is_second_pass) then pg_snapshot_xmin(pg_current_snapshot())::xid end
+     where id = chosen;
   end loop;
   -- From now on, consumers can have a copy of a detached partition.
   update debezium.known_table set is_detached = false where is_detached and id in (select table_id from debezium.request where ticket is not null);
@@ -77,14 +107,16 @@ begin
   -- Debezium skips rows if that key is not unique.
   delete from debezium.request other using debezium.request sent
    where sent.ticket is not null and (sent.filter, sent.surrogate_key) is null and other.table_id = sent.table_id and other.ticket is null
-     and (first.blocks or not other.is_blocking);
+     and (first.blocks or not other.is_blocking) and (other.is_repair or not sent.is_repair);
 
   insert into debezium.signal (id, type, data)
   select gen_random_uuid(), 'execute-snapshot', json_strip_nulls(
            case when first.blocks then json_build_object(
              'type', 'blocking',
-             'data-collections', array_agg(pattern order by ticket) || text 'debezium\.snapshot_end',
-             'additional-conditions', json_agg(json_build_object(
+             'data-collections', text 'debezium\.snapshot_start' || array_agg(pattern order by ticket) || text 'debezium\.snapshot_end',
+             'additional-conditions', json_build_object(
+               'data-collection', 'debezium.snapshot_start', 'filter', 'select * from debezium.snapshot_start where debezium.before_reading(null)'
+             ) || array_agg(json_build_object(
                'data-collection', table_id::text,
                'filter', case when is_blocking then filter else format('select * from %s where %s', table_id, filter) end
              )) filter (where filter is not null)
@@ -102,4 +134,4 @@ begin
 end $$;
 
 grant select on debezium.snapshot_end to :"cdc_user";
-grant execute on function debezium.note_chunk, debezium.in_chunk to :"cdc_user";
+grant execute on function debezium.note_chunk, debezium.in_chunk, debezium.before_reading to :"cdc_user";

@@ -29,7 +29,7 @@ begin
 end $$;
 select 'create constraint trigger prepare_at_commit after insert on debezium.table_change deferrable initially deferred'
        ' for each row when (new.tries_left > 0) execute function debezium.prepare_at_commit()'
- where not exists (select from pg_trigger where tgrelid = 'debezium.table_change'::regclass)
+ where not exists (select from pg_trigger where tgrelid = 'debezium.table_change'::regclass and tgname = 'prepare_at_commit')
 \gexec
 
 -- `tables` may have other relations too. Only a table in `named` can make the statement fail, so that a drop is never refused.

@@ -13,7 +13,8 @@ call pg_temp.define_view('debezium.table_shape', $$
                from ancestor where id is not null
            ) select id from ancestor where id is not null order by level desc limit 1
          ) end as root,
-         coalesce(described.columns, '{}') as columns, coalesce(described.filled, '{}') as filled, coalesce(described.key, '{}') as key
+         coalesce(described.columns, '{}') as columns, coalesce(described.filled, '{}') as filled, coalesce(described.key, '{}') as key,
+         coalesce(described.key_types, '{}') as key_types
     from pg_class c
     join pg_namespace n on n.oid = c.relnamespace and (n.xmax = 0 or debezium.is_current(n.xmax))
     -- Without a primary key, Debezium takes the message key from the first unique index.
@@ -26,7 +27,9 @@ call pg_temp.define_view('debezium.table_shape', $$
       select count(*) as total, array_agg(entry order by attnum) filter (where not attisdropped) as columns,
              -- The columns that had a value in all rows when they were added. Only partitions have atthasmissing, not their table.
              array_agg(entry) filter (where atthasmissing or c.relkind = 'p' and (atthasdef or t.typdefault is not null)) as filled,
-             array_agg(entry order by array_position(key.numbers, attnum)) filter (where attnum = any (key.numbers)) as key
+             array_agg(entry order by array_position(key.numbers, attnum)) filter (where attnum = any (key.numbers)) as key,
+             -- The key's types that can be dropped, such as enums. PostgreSQL's own types have OIDs below 16384.
+             array_agg(atttypid::regtype order by attnum) filter (where attnum = any (key.numbers) and atttypid >= 16384) as key_types
         from pg_attribute a
         left join lateral (
           select typoutput::text as output, greatest(typtypmod, atttypmod) as modifier, typdefault from pg_type where oid = atttypid limit 1

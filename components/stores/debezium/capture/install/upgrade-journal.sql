@@ -1,8 +1,8 @@
 -- Gives the journal of 0.7.0 its current columns. In a new or current database, this takes no lock.
 do $$
 begin
-  if pg_temp.lacks_column('debezium.table_change', 'kind') then
-    alter table debezium.table_change add kind text;
+  if pg_temp.lacks_column('debezium.table_change', 'key_types') then
+    alter table debezium.table_change add if not exists kind text, add key_types regtype[];
   end if;
 end $$;
 

@@ -14,6 +14,13 @@ begin
     alter table debezium.known_table add left_rows boolean not null default true, add id regclass unique, add columns text[], add key text[],
       add is_detached boolean not null default false;
   end if;
+  if pg_temp.lacks_column('debezium.request', 'is_repair') then
+    alter table debezium.request add is_repair boolean not null default false, add is_second_pass boolean not null default false,
+      add oldest_xid xid;
+  end if;
+  if pg_temp.lacks_column('debezium.known_table', 'key_types') then
+    alter table debezium.known_table add key_types regtype[];
+  end if;
   if to_regproc('debezium.note_change') is not null then
     drop function debezium.note_change, debezium.note_departure;
   end if;

@@ -42,7 +42,7 @@ create or replace function debezium.find_requests() returns table (level text, c
            greatest(min(due_at), now())::timestamptz(0), debezium.command('delete from debezium.request where failures > 1'))
     from debezium.request_state r join debezium.declared_table t on t.id = r.table_id,
          lateral (select case when state in ('held', 'paused', 'failed') then state end as reported) s
-   where not (state = 'held' and is_detached)
+   where not (state = 'held' and is_detached or is_repair and reported is null)
    group by reported order by reported
 $$;
 
@@ -52,22 +52,25 @@ create or replace function debezium.find_notices() returns table (level text, co
 begin
   return query
     select 'notice', 'copies-outdated',
-           format('copies of %s are out of date, because %s. ', t.id, array_to_string(n.causes || detached.cause, ', and '))
+           format('copies of %s are out of date, because %s. ', t.id, array_to_string(n.causes || pending.causes, ', and '))
            || case when n.has_removed_rows
                 then 'If consumers must not keep the removed rows, let them read to the end and empty their copies of this table. Then send'
                      ' the table again and dismiss this notice: '
                      || debezium.command(format('call debezium.send_tables(%s); delete from debezium.notice where id = %s', t.id::oid, n.id))
                 when exists (select from debezium.request r where r.table_id = t.id and not r.is_held
-                                and (r.filter, r.surrogate_key) is null and coalesce(r.ticket > n.id, true))
+                                and ((r.filter, r.surrogate_key) is null and coalesce(r.ticket > n.id, true) or r.is_repair and n.id is null))
                 then 'A snapshot of the table has been requested, and will end this notice'
                 else 'Send the table again: ' || debezium.command(format('call debezium.send_tables(%s)', t.id::oid)) end
       from debezium.declared_table t
       left join debezium.notice n using (name)
       left join (
-        select distinct table_id, text 'it was detached from a partitioned table, and its rows are not in its own topic' as cause
-          from debezium.request_state where state = 'held' and is_detached
-      ) detached on detached.table_id = t.id
-     where n.id is not null or detached.cause is not null
+        -- A repair is mentioned only when it has taken longer than other events may take.
+        select table_id, array_agg(distinct case when is_repair then 'the events of its first rows can lack their keys'
+                                  else 'it was detached from a partitioned table, and its rows are not in its own topic' end) as causes
+          from debezium.request_state
+         where case when state = 'held' then is_detached else is_repair and due_at < now() - interval '60 seconds' end group by table_id
+      ) pending on pending.table_id = t.id
+     where n.id is not null or pending.causes is not null
      order by t.name;
   return query select 'notice', 'values-not-carried', debezium.notice_of_limits();
 end $$;

@@ -35,7 +35,7 @@ test("the preview of stack staging on an empty cluster passes the mandatory poli
 test("the preview of stack production needs no operators and no object store, and shows no secret", async () => {
   const credentials = { accessKeyId: "preview-access-key", secretAccessKey: "preview-secret-key" };
   const fromFile = (name: string) => {
-    const manifest = join(session().checkout, "tests", "unit", "golden", "operators", name);
+    const manifest = join(session().checkout, "tests", "support", "golden", "operators", name);
     return { manifest, sha256: createHash("sha256").update(readFileSync(manifest)).digest("hex") };
   };
   const { configFile, ...options } = await initialized("production", {

@@ -18,6 +18,9 @@ restart() {
 ! cut_off || restart "$cut_off"
 # A task that does not stop, for example during a snapshot, holds the replication slot for three minutes and blocks its replacement.
 ! grep -qs 'Graceful stop of task .* failed' "$problems" || restart "a task did not stop in time"
+# A former leader that wakes up can fence the present one. If a request for a restart is the first to notice, Kafka Connect never claims the
+# topic of configurations again, and refuses all further restarts and registrations until the group elects a leader anew.
+! grep -qs 'without claiming write privileges' "$problems" || restart "the group's leader can no longer write its configuration"
 
 # Check readiness before restarting a failed task, because the events that it sent before failing must not count as progress.
 code=0

@@ -40,6 +40,13 @@ describe("a worker's process", () => {
     expect(read("problems.log")).toBe("");
   });
 
+  test("ends as a leader that has lost its right to write the configuration", async () => {
+    const error = "Cannot produce to config topic without claiming write privileges first";
+    writeFileSync(path.join(folder, "problems.log"), `java.lang.IllegalStateException: ${error}\n`);
+    expect(await run("probe.sh")).toEqual({ code: 0, output: "" });
+    expect(await killed()).toBe("SIGKILL");
+  });
+
   /** Probes until just before the end of the first minute without progress, with these lines in the log. */
   async function stallAfter(steps: readonly string[]): Promise<void> {
     writeFileSync(path.join(folder, "pauses.log"), steps.map((step) => `2026-01-01 00:00:00,000 ${step}\n`).join(""));

@@ -297,8 +297,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: 80ca1044f4c37be4085f8d3bf88f710003711cee80f2f533b47dfaf2bca5efb9
-    other: 88474db032a94b4b285d87422f4b1d53f61e99e88dc291db0ddffe71d3658872
+    production: fbb27cfbd256b34e78adac2c24a438052ddd67be805cc80e65060638faa77251
+    other: 86844405ed489afea6f4ea115d3418aa1847a9f9e26cecbcf62007d391b5e40f
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m

@@ -308,8 +308,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production-clients: 80ca1044f4c37be4085f8d3bf88f710003711cee80f2f533b47dfaf2bca5efb9
-    other: b935d54b8ab7d21d7be02dceeee03fb2a171df02f87d855a6ac6a1742fdd4fbe
+    production-clients: fbb27cfbd256b34e78adac2c24a438052ddd67be805cc80e65060638faa77251
+    other: 7e12e491711ede45e6071e341ffc4d7672f5958bc24cdf2d8369e43269fe9ac7
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

@@ -187,8 +187,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: 88474db032a94b4b285d87422f4b1d53f61e99e88dc291db0ddffe71d3658872
-    other: 80ca1044f4c37be4085f8d3bf88f710003711cee80f2f533b47dfaf2bca5efb9
+    staging: 86844405ed489afea6f4ea115d3418aa1847a9f9e26cecbcf62007d391b5e40f
+    other: fbb27cfbd256b34e78adac2c24a438052ddd67be805cc80e65060638faa77251
   spec.template.spec.containers[debezium].image:
     staging: debezium/connect:3.0.0.Final
     other: quay.io/debezium/connect:3.8.0.Final

@@ -308,8 +308,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    staging: 88474db032a94b4b285d87422f4b1d53f61e99e88dc291db0ddffe71d3658872
-    other: e361a7f1fd6ad44fe2084c57b801d2ebcb5c5b9c133b999ba4062700b04fb7be
+    staging: 86844405ed489afea6f4ea115d3418aa1847a9f9e26cecbcf62007d391b5e40f
+    other: 448bac40ee0d956652b29e611cca9afee31ef2945c466d60bbf263c55150bb79
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

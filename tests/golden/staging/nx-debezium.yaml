@@ -203,7 +203,7 @@ ConfigMap nx-search/nx-debezium:
       }
     health.sh: components/stores/debezium/health.sh 3f0264d58f7a
     log4j.properties: components/stores/debezium/log4j.properties 1866bc6e8b55
-    probe.sh: components/stores/debezium/probe.sh df469098ef63
+    probe.sh: components/stores/debezium/probe.sh 5940dfd0aecf
     ready.sh: components/stores/debezium/ready.sh 32c4f20cce50
     register.sh: components/stores/debezium/register.sh ea3d3ce1bd0e
     restart-failed.sh: components/stores/debezium/restart-failed.sh 2ffe26c48b26
@@ -245,7 +245,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 88474db032a94b4b285d87422f4b1d53f61e99e88dc291db0ddffe71d3658872
+          checksum/files: 86844405ed489afea6f4ea115d3418aa1847a9f9e26cecbcf62007d391b5e40f
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -19,6 +19,7 @@ import { choosePlacement } from "./layer/placement/choose.ts";
 import type { Placement } from "./layer/placement/rules.ts";
 import { checkDeletions } from "./stores/postgresql/cloudnative-pg/deletion.ts";
 import { liveClusters } from "./stores/postgresql/cloudnative-pg/live-clusters.ts";
+import { checkUpgrades } from "./stores/postgresql/cloudnative-pg/major-upgrade.ts";
 import { withRunningImage } from "./stores/postgresql/cloudnative-pg/running-image.ts";
 import type { LiveClusters } from "./stores/postgresql/cloudnative-pg/state.ts";
 import { livePrimary } from "./stores/postgresql/statefulset/live-primary.ts";
@@ -110,6 +111,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
     choosePlacement(cluster, given),
   ]);
   checkDeletions(settings, postgresqlClusters);
+  checkUpgrades(settings, postgresqlClusters);
   for (const text of placement.warnings) await log.warn(text);
   // Before the first update has marked the cluster, the state has nothing that could differ from it.
   const observed = found.owner ? { ...objects, Cluster: [...postgresqlClusters.values()] } : {};

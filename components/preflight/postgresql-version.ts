@@ -1,24 +1,16 @@
 import type { V1StatefulSet } from "@kubernetes/client-node";
 import type { Settings } from "../settings/index.ts";
 import { setCommand } from "../settings/commands.ts";
+import { clusterImage, majorOf, type ChosenImage } from "../settings/postgresql-images.ts";
 import { kindOf, metadataOf, type PlannedResource } from "../layer/capacity/workload.ts";
 import { refused, warning, type Finding } from "../kubernetes/client/finding.ts";
 import type { ClusterApi, Sent } from "../kubernetes/client/api.ts";
 import { usesCloudNativePg } from "../layer/operators/installed.ts";
+import { plannedClusters } from "../stores/postgresql/cloudnative-pg/clusters.ts";
 import { liveObject, rolledOutImage } from "./live.ts";
 
 /** The major version that this program is made for. */
 const supported = 17;
-
-/**
- * The major version of PostgreSQL in an image's tag: 17 of `postgres:17-alpine`, `…:17.2.0-debian-12` and `…:pg17.2`. Undefined for a
- * digest alone, a date or a name, which do not tell.
- */
-export function majorOf(image: string): number | undefined {
-  const tag = /:([^/:@]+)(?:@.*)?$/.exec(image)?.[1] ?? "";
-  const major = Number(/^(?:v|pg|postgres(?:ql)?-?)?(\d{1,2})(?![\dA-Za-z])/.exec(tag)?.[1]);
-  return major >= 9 ? major : undefined;
-}
 
 /** The fields of a `Cluster` or StatefulSet that tell the version. */
 type Server = Sent<V1StatefulSet> & {
@@ -41,7 +33,29 @@ const isServer = (resource: PlannedResource) =>
   kindOf(resource) === "Cluster" ||
   (kindOf(resource) === "StatefulSet" && metadataOf(resource).namespace === "nx-persistent");
 
-const serverImage = (settings: Settings) => (usesCloudNativePg(settings) ? "cloudNativePgPostgresql" : "postgresql");
+/** The image that the settings choose for a `Cluster` or StatefulSet. */
+const chosenImage = (settings: Settings, name: string): ChosenImage =>
+  usesCloudNativePg(settings)
+    ? clusterImage(settings, name)
+    : { image: settings.images.postgresql, setting: "images.postgresql" };
+
+function refusalOfImage(settings: Settings, name: string, server: Server): string | undefined {
+  const { image, setting } = chosenImage(settings, name);
+  const [major, data] = [majorOf(image), majorOfData(server)];
+  if (major === undefined || data === undefined || major === data) return undefined;
+  // checkUpgrades has already refused this for any cluster but a new copy.
+  if (major > data && settings.postgresql.recovery[name]?.upgradeTo !== undefined) return undefined;
+  const title = `${setting}: ${image} is PostgreSQL ${major}, and the data is of ${data}`;
+  const choose = `Choose an image of PostgreSQL ${data}`;
+  if (!usesCloudNativePg(settings))
+    return `${title}. Its servers would not start. ${choose}. To change the major version, follow docs/move-postgresql.md`;
+  if (major < data)
+    return `${title}. ${name} cannot return to an older version. ${choose}, and keep upgradeTo for a cluster that was upgraded`;
+  return (
+    `${title}. The operator would upgrade it at once, offline and without a way back, and its new WAL would overwrite the archive. ` +
+    `${choose}. To change the major version, follow docs/upgrade-postgresql.md`
+  );
+}
 
 /** Whether the image of PostgreSQL's servers is of the major version that their data is of. */
 export async function checkPostgresqlVersion(
@@ -49,30 +63,21 @@ export async function checkPostgresqlVersion(
   settings: Settings,
   planned: readonly PlannedResource[],
 ): Promise<readonly Finding[]> {
-  const isOnOperator = usesCloudNativePg(settings);
-  const setting = serverImage(settings);
-  const major = majorOf(settings.images[setting]);
-  if (major === undefined) return [];
-  const servers = await Promise.all(planned.filter(isServer).map((server) => liveObject(cluster, server)));
+  const servers = await Promise.all(
+    planned
+      .filter(isServer)
+      .map(async (server) => ({ name: metadataOf(server).name ?? "", ...(await liveObject(cluster, server)) })),
+  );
   const running = servers.filter(({ state }) => state !== "absent");
-  const other = running
-    .flatMap(({ object }) => (object ? [majorOfData(object)] : []))
-    .find((each) => each !== undefined && each !== major);
-  const title = `images.${setting}: ${settings.images[setting]} is PostgreSQL ${major}`;
-  if (other !== undefined) {
-    const harm = isOnOperator
-      ? "The operator would upgrade it at once, offline and without a way back, and its new WAL would overwrite the archive"
-      : "Its servers would not start";
-    return [
-      refused(
-        `${title}, and the data is of ${other}. ${harm}. Choose an image of PostgreSQL ${other}. "Upgrade PostgreSQL" in ` +
-          "docs/production.md has the way to another major version",
-      ),
-    ];
-  }
+  const [refusal] = running.flatMap(({ name, object }) => (object && refusalOfImage(settings, name, object)) ?? []);
+  if (refusal !== undefined) return [refused(refusal)];
+  const { image, setting } = chosenImage(settings, settings.postgresql.active);
+  const major = majorOf(image) ?? supported;
   if (running.length > 0 || major === supported) return [];
   return [
-    warning(`${title}. This program is made for PostgreSQL ${supported}; docs/versions.md says what else has run`),
+    warning(
+      `${setting}: ${image} is PostgreSQL ${major}. This program is made for PostgreSQL ${supported}; docs/versions.md says what else has run`,
+    ),
   ];
 }
 
@@ -83,7 +88,6 @@ export async function checkPostgresqlVersion(
  */
 export function checkDebeziumVersion(_: ClusterApi, settings: Settings): Promise<readonly Finding[]> {
   const { images } = settings;
-  const major = majorOf(images[serverImage(settings)]) ?? supported;
   const upgrade = setCommand("images.debezium", "quay.io/debezium/connect:3.8.0.Final");
   if (/:3\.7([.@-][^/]*)?$/.test(images.debezium)) {
     return Promise.resolve([
@@ -93,6 +97,11 @@ export function checkDebeziumVersion(_: ClusterApi, settings: Settings): Promise
       ),
     ]);
   }
+  // A copy counts too, so that a rehearsal finds this before the applications are stopped.
+  const majors = plannedClusters(settings.postgresql).map(
+    ({ name }) => majorOf(chosenImage(settings, name).image) ?? supported,
+  );
+  const major = Math.max(...majors);
   if (major < 18 || !/:3\.0(\.[^/]*|@.*)?$/.test(images.debezium)) return Promise.resolve([]);
   return Promise.resolve([
     refused(`images.debezium: ${images.debezium} cannot start on PostgreSQL ${major}. Fix it with: ${upgrade}`),

@@ -1,4 +1,6 @@
 import * as z from "zod";
+import { image } from "./fields.ts";
+import { majorOf } from "./postgresql-images.ts";
 import { bare } from "./spellings.ts";
 
 /** The PostgreSQL cluster that every data layer begins with. */
@@ -81,8 +83,26 @@ const recovery = z
       .optional()
       .describe("Target log sequence number (LSN)"),
     latest: z.literal(true).optional().describe("Recover to the end of the WAL archive"),
+    upgradeTo: image()
+      .refine((value) => /:\d[^/]*$/.test(value.split("@")[0] ?? "") && majorOf(value) !== undefined, {
+        message: "has no tag that begins with PostgreSQL's major version, from which the operator reads it",
+        params: { suggestion: "ghcr.io/cloudnative-pg/postgresql:18.7-standard-trixie" },
+      })
+      .optional()
+      .describe(
+        "Image of a newer major version of PostgreSQL. One update recovers the cluster, and the next one upgrades it. Afterwards, this is the image of that cluster and of all recoveries from it. See docs/upgrade-postgresql.md",
+      ),
   })
   .superRefine((given, context) => {
+    if (given.latest && given.upgradeTo !== undefined) {
+      context.addIssue({
+        code: "custom",
+        path: ["latest"],
+        message:
+          "is set together with upgradeTo, but an upgraded cluster cannot be checked for missing commits. Set targetTime instead",
+        params: { remove: true },
+      });
+    }
     const set = targets.filter((target) => given[target] !== undefined);
     if (set.length === 1) return;
     const [first, second] = set;

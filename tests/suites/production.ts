@@ -34,6 +34,19 @@ export const productionSuites: readonly Suite[] = [
     covers: ["components/stores/postgresql/cloudnative-pg", "components/stores/common/object-store"],
   },
   {
+    name: "production-major",
+    stack: "local-production",
+    settings: {
+      ...fewOtherPods,
+      "postgresql.storage": "6Gi",
+      // Three clusters must fit on the one node.
+      "postgresql.primary.requests.cpu": "20m",
+      "postgresql.backup.resources.requests.cpu": "20m",
+    },
+    files: production("postgresql-upgrade"),
+    covers: ["components/stores/postgresql/cloudnative-pg/major-upgrade.ts", "docs/upgrade-postgresql.md"],
+  },
+  {
     name: "production-move",
     stack: "local-production",
     startsEmpty: true,

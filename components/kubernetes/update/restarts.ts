@@ -1,5 +1,6 @@
 /** What a change of an object restarts. A preview shows only that the object changes. */
 import { isDeepStrictEqual } from "node:util";
+import { majorOf } from "../../settings/postgresql-images.ts";
 import type { ObjectReference } from "../client/api.ts";
 import type { Workload } from "./obstacles.ts";
 import { titleOf } from "./writes.ts";
@@ -29,6 +30,9 @@ const readAtStart = new RegExp(
 );
 
 function restartOfCluster(before: Changed, after: Changed): string | undefined {
+  const [from, to] = [before, after].map(({ spec }) => majorOf(spec?.imageName ?? ""));
+  if (from !== undefined && to !== undefined && to > from)
+    return `stops all its instances for the upgrade to PostgreSQL ${to}`;
   const [now = {}, wanted = {}] = [before, after].map(({ spec }) => spec?.postgresql?.parameters);
   const changed = Object.keys({ ...now, ...wanted }).filter((name) => now[name] !== wanted[name]);
   // The first parameter of a library loads it, and the last one unloads it.

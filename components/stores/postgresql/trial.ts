@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Settings } from "../../settings/index.ts";
+import { clusterImage } from "../../settings/postgresql-images.ts";
 import { readFiles } from "../../kubernetes/objects/config-files.ts";
 import type { TrialArgs } from "../../kubernetes/objects/trial.ts";
 import { observedObject, observedPrimary } from "../../kubernetes/update/observed.ts";
@@ -36,7 +37,7 @@ export function postgresqlTrial(settings: Settings, observed: ObservedObjects): 
   return {
     name,
     namespace: "nx-persistent",
-    image: onOperator ? images.cloudNativePgPostgresql : images.postgresql,
+    image: onOperator ? clusterImage(settings, postgresql.active).image : images.postgresql,
     // `postgres` in that image: initdb needs a user with a name.
     uid: onOperator ? 26 : 70,
     memoryLimit: postgresql.primary.limits.memory,

@@ -2,7 +2,7 @@
 import type { V1ContainerStatus, V1Job } from "@kubernetes/client-node";
 import type { ClusterApi, Sent } from "../../../kubernetes/client/api.ts";
 import type { PodStatus } from "../../../kubernetes/client/container-problems.ts";
-import { bootstrapContainer, namespace, partsOf } from "./names.ts";
+import { bootstrapContainer, namespace, partsOf, upgradeContainer } from "./names.ts";
 
 /** Failures in a row after which the creation of the first server is given up. A single failure may have been an accident. */
 const FAILURES = 2;
@@ -13,6 +13,8 @@ const tail = "tailLines=200";
 export interface Causes {
   /** The Job or init container that creates a server and fails each time, with the reason in its log; undefined if none does. */
   failedBootstrap(): Promise<string | undefined>;
+  /** Why the Job that runs pg_upgrade has failed; undefined if it has not. The operator makes only one attempt. */
+  failedUpgrade(): Promise<string | undefined>;
   /** Whether a server is being made or starts: to copy a large database, or to replay much WAL, takes hours and changes nothing else. */
   isWorking(): Promise<boolean>;
   /** The first pod that does not run, and why, with its last error; undefined if all do. */
@@ -40,6 +42,17 @@ export function causesOf(api: ClusterApi, cluster: string, pods: readonly PodSta
       const [pod = "", container = ""] = [failed?.metadata.name, failed?.spec?.containers?.[0]?.name];
       const log = failed && (await api.log({ namespace, pod, container }, tail));
       return `Job ${job} fails: ${errorIn(log ?? "") ?? "its log has no error"}`;
+    },
+    failedUpgrade: async () => {
+      const job = (await jobs()).find(
+        ({ metadata, status }) => metadata?.labels?.["cnpg.io/jobRole"] === upgradeContainer && status?.failed,
+      )?.metadata?.name;
+      if (job === undefined) return undefined;
+      const { metadata, status } = (await api.pods<PodStatus>(namespace, `labelSelector=job-name%3D${job}`))[0] ?? {};
+      const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+      const container = containers.find(({ state }) => state?.terminated?.exitCode)?.name;
+      const log = (metadata && container && (await api.log({ namespace, pod: metadata.name, container }, tail))) ?? "";
+      return `Job ${job} has failed: ${complaintOfUpgrade(log) || (errorIn(log) ?? "its log has no error")}`;
     },
     isWorking: async () =>
       (await jobs()).some(isCopying) || pods.flatMap(bootstrapOf).some(isBootstrapping) || pods.some(isStarting),
@@ -102,13 +115,28 @@ function problemOf({ metadata, status }: PodStatus): string | undefined {
 }
 
 interface LogLine {
+  /** The program whose output is in `msg`. */
+  readonly logger?: string;
+  readonly msg?: string;
   readonly error?: string;
   readonly record?: { readonly error_severity?: string; readonly message?: string };
 }
 
+const linesOf = (log: string) => log.split("\n").flatMap((line) => (line.startsWith("{") ? [parsed(line)] : []));
+
+/** What pg_upgrade printed after its last successful step. The operator's own error has only the exit code. */
+function complaintOfUpgrade(log: string): string {
+  const lines = linesOf(log).flatMap(({ logger, msg = "" }) => (logger === "pg_upgrade" ? [msg] : []));
+  return lines
+    .slice(lines.findLastIndex((line) => / ok$/.test(line)) + 1)
+    .join(" ")
+    .replaceAll(/\s+/g, " ")
+    .trim();
+}
+
 /** The last error in a log of the operator's instance manager: PostgreSQL's own if there is one, which says more. */
 function errorIn(log: string): string | undefined {
-  const lines = log.split("\n").flatMap((line) => (line.startsWith("{") ? [parsed(line)] : []));
+  const lines = linesOf(log);
   const fatal = lines.findLast(({ record }) => record?.error_severity === "FATAL")?.record?.message;
   const failed = lines.findLast(({ error }) => error !== undefined)?.error;
   return fatal ?? failed?.replace(/rpc error: code = \w+ desc = /, "");

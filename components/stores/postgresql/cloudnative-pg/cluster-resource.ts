@@ -1,7 +1,10 @@
 /** The resources of one PostgreSQL cluster, with the options that protect its data. */
 import type * as k8s from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import { log } from "../../../contract/messages.ts";
+import { withRegistry } from "../../../settings/images.ts";
 import { backupStore } from "../../../settings/index.ts";
+import { clusterImage } from "../../../settings/postgresql-images.ts";
 import { keepsSize } from "../../../kubernetes/objects/volume-sizes.ts";
 import type { StoreContext } from "../../common/context.ts";
 import type { ClusterSpec, DatabaseSpec } from "./api.ts";
@@ -12,6 +15,7 @@ import { clusterSpec, startupProbePatch, type ClusterArgs } from "./cluster.ts";
 import { hibernation, plannedClusters, type PlannedCluster } from "./clusters.ts";
 import { databaseSpec } from "./database.ts";
 import { untilFormerIsGone } from "./former.ts";
+import { upgradeStep, withoutArchive } from "./major-upgrade.ts";
 import { operatorObject } from "./object.ts";
 import { clusterBackup } from "./recovery.ts";
 import { settling } from "./settled.ts";
@@ -36,11 +40,17 @@ export function clusterResource(
   const { storageClass, protect } = args.settings.cluster;
   const store = backupStore(args.settings);
   const archives = backups !== undefined && settings.backup.enabled;
+  const step = upgradeStep(plan, args.live);
+  const { image, setting } = clusterImage(args.settings, recovery && step === "restore" ? recovery.from : name);
+  if (step === "restore" && !isStopped)
+    void log.warn(
+      `This update only restores PostgreSQL cluster ${name}, with ${image}. Run \`pulumi up\` again to upgrade it`,
+    );
   const spec = clusterSpec({
     name,
     settings,
     operatorVersion: args.settings.operators.cloudNativePg.version,
-    image: args.image("cloudNativePgPostgresql"),
+    image: withRegistry(args.settings.images, image),
     pool: args.pools.stateful,
     storageClass,
     secrets,
@@ -48,11 +58,13 @@ export function clusterResource(
     transport,
     backup: clusterBackup(plan, { archives, appSecret: secrets.app }),
     ...(archives && store && { primaryUpdateMethod: primaryUpdateMethod(store) }),
+    // The operator counts the start of archiving as a new parameter, and accepts that together with a new image only with this method.
+    ...(step === "upgrade" && { primaryUpdateMethod: "restart" }),
   });
   // A recovery that failed leaves a cluster without data: another target makes it again, and it can be deleted at once.
   const isKept = recovery === undefined || mayHaveData(name, args.live);
   const isReplaced = !isStopped && isBeingReplaced(name, plannedClusters(settings), args.live);
-  const { hooks, ready } = settling(name, args.api, args.live.get(name), isReplaced);
+  const { hooks, ready } = settling(name, args.api, args.live.get(name), isReplaced, setting);
   const cluster = operatorObject<ClusterSpec>("Cluster", name, spec, {
     ...opts,
     annotations: {
@@ -60,9 +72,10 @@ export function clusterResource(
       ...startupProbePatch(name),
       ...(archives && backups.clusterAnnotations),
       ...checkAnnotations(plan, args.live),
+      ...(step === "restore" && withoutArchive),
     },
     // Stopping it was the first of two steps: the next update may delete it.
-    protect: protect && !isStopped && isKept,
+    protect: protect && !isStopped && isKept && step === undefined,
     // Where the data came from matters only until it is there.
     ...(isKept
       ? { ignoreChanges: ["spec.bootstrap"] }
@@ -75,8 +88,8 @@ export function clusterResource(
     customTimeouts: { delete: "10m" },
   });
   const whenReady = ready({ parent: opts.parent, dependsOn: [cluster] });
-  // A server that is away must not hold up changes of what uses the cluster.
-  return { cluster, ready: isKept ? cluster : whenReady };
+  // A server that is away must not hold up changes of what uses the cluster. But the first backup must wait for an upgrade.
+  return { cluster, ready: isKept && step === undefined ? cluster : whenReady };
 }
 
 export const databaseResource = (

@@ -3,6 +3,7 @@ import type { Settings } from "../../../settings/index.ts";
 import { Refusal } from "../../../contract/messages.ts";
 import { isOfDataLayer } from "../../../contract/names.ts";
 import { isHibernated, plannedClusters } from "./clusters.ts";
+import { awaitsUpgrade } from "./major-upgrade.ts";
 import { mayHaveData, type LiveClusters } from "./state.ts";
 
 /** An update would delete a PostgreSQL cluster that no update has stopped before. Nothing was changed. */
@@ -10,7 +11,7 @@ export class RefusedDeletion extends Refusal {}
 
 /**
  * A cluster takes its volumes with it, so that deleting it takes two updates. One that never had a database, because its
- * recovery failed, may go at once.
+ * recovery failed, may go at once, and so may a copy whose upgrade has not finished.
  *
  * @throws RefusedDeletion if a cluster is to be deleted that runs
  */
@@ -19,11 +20,12 @@ export function checkDeletions(
   live: LiveClusters,
 ): void {
   const planned = new Set(plannedClusters(postgresql).map(({ name }) => name));
-  for (const [name, { metadata }] of live) {
+  for (const [name, cluster] of live) {
+    const { metadata } = cluster;
     const isRetired = postgresql.retired[name] === "deleted";
     const isRemoved = protect && isOfDataLayer(metadata?.labels);
     if (planned.has(name) || !(isRetired || isRemoved)) continue;
-    if (isHibernated(metadata) || !mayHaveData(name, live)) continue;
+    if (isHibernated(metadata) || !mayHaveData(name, live) || awaitsUpgrade(cluster)) continue;
     const setting = ["postgresql", "retired", name];
     const restore = isRetired ? "" : `Set postgresql.recovery.${name} again. `;
     throw new RefusedDeletion(

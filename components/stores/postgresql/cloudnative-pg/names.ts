@@ -30,3 +30,6 @@ export const projected = "/projected";
 
 /** The init container that creates, restores or clones a server's data from CloudNativePG 1.31 on. Earlier versions use a Job. */
 export const bootstrapContainer = "bootstrap-instance";
+
+/** The role of the operator's Job that runs pg_upgrade, and the name of its container. */
+export const upgradeContainer = "major-upgrade";

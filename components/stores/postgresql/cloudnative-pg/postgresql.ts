@@ -1,7 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
+import { withRegistry } from "../../../settings/images.ts";
 import { backupStore } from "../../../settings/index.ts";
 import { rolePools } from "../../../settings/pooled-connections.ts";
+import { clusterImage } from "../../../settings/postgresql-images.ts";
 import type { Connection } from "../../../contract/connection.ts";
 import { serviceHost } from "../../../contract/names.ts";
 import type { PostgresqlStore, SharedVariables } from "../../../contract/stores.ts";
@@ -25,6 +27,7 @@ import { metricQueries } from "./cluster.ts";
 import { plannedClusters, type PlannedCluster } from "./clusters.ts";
 import { connectionsOf } from "./connections.ts";
 import { initDatabase, pooler, primaryOf, replicasOf } from "./endpoints.ts";
+import { upgradeStep } from "./major-upgrade.ts";
 import { namespace, poolersOf, port, services } from "./names.ts";
 import { operatorObject } from "./object.ts";
 import { poolerSpec } from "./pooler.ts";
@@ -127,7 +130,8 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     const shared = { ...args, secrets, backups, scripts: scriptsName, transport: this.transport };
     const make = (plan: PlannedCluster, dependsOn: readonly pulumi.Resource[]) => {
       const { cluster, ready } = clusterResource(plan, shared, { ...own, dependsOn: [...dependsOn] });
-      if (settings.backup.enabled) backups?.schedule(plan, { dependsOn: [ready] });
+      if (settings.backup.enabled && upgradeStep(plan, args.live) !== "restore")
+        backups?.schedule(plan, { dependsOn: [ready] });
       const began = cluster.metadata.creationTimestamp;
       const check = {
         ...args,
@@ -174,7 +178,8 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
     }
     if (backups) {
       const { storageClass } = args.settings.cluster;
-      const drill = { settings, image: args.image("cloudNativePgPostgresql"), pool: pools.stateful, storageClass };
+      const image = withRegistry(args.settings.images, clusterImage(args.settings, active).image);
+      const drill = { settings, image, pool: pools.stateful, storageClass };
       scheduleDrill({ ...drill, reader: backups.reader }, { ...own, dependsOn: moving });
     }
 

@@ -9,8 +9,9 @@ import { waitFor, type Limits, type Pending } from "../../../kubernetes/update/w
 import { writeTo } from "../../../kubernetes/update/writes.ts";
 import { apiVersion } from "./api.ts";
 import { causesOf } from "./causes.ts";
+import { upgradePage } from "./major-upgrade.ts";
 import { clusterName, namespace } from "./names.ts";
-import { hasNoData, lacksOnly, pendingWork, phases, stageOf, type ClusterState } from "./state.ts";
+import { hasNoData, isUpgrading, lacksOnly, pendingWork, phases, stageOf, type ClusterState } from "./state.ts";
 import { unpulledServers } from "./unpulled.ts";
 import { enlargeClaims } from "./volumes.ts";
 
@@ -29,9 +30,16 @@ const unchanged: Waiting = { ...common, calmPolls: 1, progressDeadlineMs: 5 * MI
  * Waits until the operator has carried out what the `Cluster` declares, and repairs two states that the operator never leaves: full
  * volumes, and a pod that cannot pull a former image.
  *
+ * @param imageSetting the setting that has the cluster's image
  * @throws Refusal with the cause and the way out, if it makes no progress for too long or cannot get any further
  */
-export async function superviseCluster(api: ClusterApi, urn: string, name: string, waiting: Waiting): Promise<void> {
+export async function superviseCluster(
+  api: ClusterApi,
+  urn: string,
+  name: string,
+  waiting: Waiting,
+  imageSetting = "images.cloudNativePgPostgresql",
+): Promise<void> {
   let [hasGrown, calm, lost] = [false, 0, new Map<string, string>()];
   const stuck = await waitFor<Pending & { explain?: () => Promise<Error> }>(urn, waiting, async () => {
     const cluster = await api.read<ClusterState>({ apiVersion, kind: "Cluster", metadata: { namespace, name } });
@@ -47,7 +55,12 @@ export async function superviseCluster(api: ClusterApi, urn: string, name: strin
     if (status === undefined) return calm < waiting.calmPolls ? {} : undefined;
 
     const causes = causesOf(api, name, pods);
-    const failure = hasNoData(cluster) ? await causes.failedBootstrap() : undefined;
+    const upgrades = isUpgrading(cluster);
+    const failure = await (upgrades
+      ? causes.failedUpgrade()
+      : hasNoData(cluster)
+        ? causes.failedBootstrap()
+        : undefined);
     if (failure !== undefined) throw failed(name, failure, wayOut(name, cluster));
     const { phase } = cluster.status ?? {};
     if (phase === phases.full && (await enlargeClaims(api, name, cluster.spec?.storage?.size ?? ""))) hasGrown = true;
@@ -55,7 +68,8 @@ export async function superviseCluster(api: ClusterApi, urn: string, name: strin
     await writeTo(api, "because it cannot pull a former image").deletePods(outdated);
 
     const explain = async () => {
-      if (problem !== undefined) return failed(name, problem, correctImage());
+      if (problem !== undefined)
+        return failed(name, problem, upgrades ? wayOut(name, cluster) : correctImage(imageSetting));
       const cause = (await causes.stoppedPod()) ?? (await causes.failedBootstrap());
       return failed(name, [status, ...lost.values(), cause].filter(Boolean).join("; "), wayOut(name, cluster));
     };
@@ -69,13 +83,19 @@ export async function superviseCluster(api: ClusterApi, urn: string, name: strin
     await log.warn(`Not waiting for all of PostgreSQL cluster ${name}, whose restarts are postponed: ${cause}`);
 }
 
-const correctImage = () => `Correct it: ${setCommand("images.cloudNativePgPostgresql", "IMAGE")}, then \`pulumi up\``;
+const correctImage = (setting: string) => `Correct it: ${setCommand(setting, "IMAGE")}, then \`pulumi up\``;
 
 const failed = (name: string, cause: string, fix: string) =>
   new Refusal(`PostgreSQL cluster ${name} is not ready: ${cause}\n${fix}`);
 
 /** The command that helps. */
 function wayOut(name: string, cluster: ClusterState): string {
+  if (isUpgrading(cluster) && name !== clusterName) {
+    return (
+      `The original cluster is unchanged. Delete this copy: ${removeCommand(["postgresql", "recovery", name])}, then ` +
+      `\`pulumi up\`. See "When the upgrade fails" in ${upgradePage}`
+    );
+  }
   if (hasNoData(cluster) && name !== clusterName) {
     const setting = ["postgresql", "recovery", name];
     return (
@@ -100,14 +120,20 @@ function wayOut(name: string, cluster: ClusterState): string {
  * @param live the cluster before the update, if it exists
  * @param isReplaced whether a recovery replaces it, which must not fail for the fault that it is to fix
  */
-export function settling(name: string, api: ClusterApi, live: ClusterState | undefined, isReplaced = false) {
+export function settling(
+  name: string,
+  api: ClusterApi,
+  live: ClusterState | undefined,
+  isReplaced = false,
+  imageSetting?: string,
+) {
   let hasWaited = false;
   const afterChange = new pulumi.ResourceHook(`${name}-until-settled`, ({ urn }) => {
     hasWaited = true;
-    return superviseCluster(api, urn, name, changed);
+    return superviseCluster(api, urn, name, changed, imageSetting);
   });
   const withoutChange = new pulumi.ResourceHook(`${name}-until-ready`, async ({ urn }) => {
-    if (!hasWaited) await superviseCluster(api, urn, name, unchanged);
+    if (!hasWaited) await superviseCluster(api, urn, name, unchanged, imageSetting);
   });
   return {
     hooks: { afterCreate: [afterChange], afterUpdate: [afterChange] },

@@ -1,3 +1,4 @@
+import { majorOf } from "../../../settings/postgresql-images.ts";
 import { hibernation, isHibernated, type PlannedCluster } from "./clusters.ts";
 
 /** The parts of a live `Cluster` that tell what the operator has done, and has left to do. */
@@ -20,6 +21,8 @@ export interface ClusterState {
     /** Set by the first server that runs as the primary, and kept. */
     readonly currentPrimary?: string;
     readonly targetPrimary?: string;
+    /** The version of the data in the volumes. */
+    readonly pgDataImageInfo?: { readonly majorVersion?: number };
     readonly pvcCount?: number;
     /** The claims that are still being filled. */
     readonly initializingPVC?: readonly string[];
@@ -36,12 +39,17 @@ export const phases = {
   full: "Not enough disk space",
 } as const;
 
+/** Whether the cluster has the image of a newer major version than its data. The operator's phase does not always say so. */
+export const isUpgrading = ({ spec, status }: ClusterState): boolean =>
+  (majorOf(spec?.imageName ?? "") ?? 0) > (status?.pgDataImageInfo?.majorVersion ?? Infinity);
+
 /** What the operator is still doing; undefined if all servers run as declared. */
 export function pendingWork({ metadata, spec, status }: ClusterState): string | undefined {
   if (isHibernated(metadata)) {
     const stopped = status?.conditions?.find(({ type }) => type === hibernation);
     return stopped?.status === "True" ? undefined : (stopped?.message ?? "the operator has not begun to stop it");
   }
+  if (isUpgrading({ spec, status })) return "Upgrading its data to a new major version";
   const { phase = "unknown phase", phaseReason = "", readyInstances = 0 } = status ?? {};
   if (phase === phases.inactive && fillsFirstVolume(status))
     return `${phases.bootstrap} (creating or restoring its data)`;

@@ -4,7 +4,7 @@ import {
   podProblemLine,
   type PodStatus,
 } from "../../../kubernetes/client/container-problems.ts";
-import { bootstrapContainer } from "./names.ts";
+import { bootstrapContainer, upgradeContainer } from "./names.ts";
 
 /** The image that the operator asked for. The pod's own may differ: a webhook may have put a mirror in its place. */
 function requestedImage({ metadata }: PodStatus): string | undefined {
@@ -14,7 +14,7 @@ function requestedImage({ metadata }: PodStatus): string | undefined {
 
 const pullErrors = (pod: PodStatus) =>
   containerProblems([pod]).filter(
-    (each) => isImageProblem(each) && ["postgres", bootstrapContainer].includes(each.container),
+    (each) => isImageProblem(each) && ["postgres", bootstrapContainer, upgradeContainer].includes(each.container),
   );
 
 /** The servers that cannot pull their image: the pods of a former image, and the problem with the declared one. */

@@ -70,8 +70,12 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
     ]);
     const job = { endpoint: postgresqlReconcile, secrets: { clients: name }, checksums: checksumsOf(this.logins) };
     const inputs = [secret, ...this.logins];
-    // New passwords need not wait for the rollout of a primary that runs, and has been reconciled before.
-    const isRunning = observedObject(observed, "Job", name) && readyPods(observedPrimary(observed, settings)) > 0;
+    // New passwords need not wait for the rollout of a primary that runs, and has been reconciled before. They must wait for a move to
+    // another server: the Job would let the clients into the former one again, which may have locked them out.
+    const former = observedObject(observed, "Job", name);
+    const { captureRevision } = args.postgresql;
+    const server = former?.spec?.template?.metadata?.annotations?.["checksum/primary-server"] ?? captureRevision;
+    const isRunning = former && server === captureRevision && readyPods(observedPrimary(observed, settings)) > 0;
     const early = { ...own, dependsOn: [...inputs, ...(isRunning ? [] : [args.postgresql.primaryReady])] };
     const logins = { ...job, container: "logins", files: { "logins.sql": files["logins.sql"] } };
     this.loginsReady = this.logins.length > 0 ? [sqlJob("nx-postgresql-logins", args, logins, early)] : [];

@@ -13,11 +13,13 @@ const terminal = ["Complete", "Failed"];
  * Starts a backup, waits until its Job ends, and expects this condition of it.
  * @param cronJob the CronJob, from which the Job is made
  * @param name the Job's
+ * @param timeout in seconds; a backup that fails is tried twice
  */
 export async function backUp(
   cronJob: { readonly namespace: string; readonly name: string },
   name: string,
   condition: "Complete" | "Failed",
+  timeout = 300,
 ): Promise<void> {
   const { namespace } = cronJob;
   await kubectl(["create", "job", name, `--from=cronjob/${cronJob.name}`, "--namespace", namespace]);
@@ -26,8 +28,7 @@ export async function backUp(
       const { conditions = [] } = (await get<Job>("job", { namespace, name })).status;
       return conditions.find(({ type, status }) => terminal.includes(type) && status === "True") ?? false;
     },
-    // A backup that fails is tried twice.
-    { timeout: 300, interval: 1 },
+    { timeout, interval: 1 },
   );
   expect(ended.type).toBe(condition);
 }

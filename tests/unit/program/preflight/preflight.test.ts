@@ -1,5 +1,5 @@
 import { describe, expect, test } from "@jest/globals";
-import { majorOf } from "../../../../components/preflight/postgresql-version.ts";
+import { majorOf } from "../../../../components/settings/postgresql-images.ts";
 import type { TestObject } from "../../../support/mock-cluster.ts";
 import { claim, findings, matching, named, node, ours, statefulSet, storageClass } from "../../../support/preflight.ts";
 

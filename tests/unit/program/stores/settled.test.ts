@@ -93,6 +93,35 @@ test("a recovery that fails ends the wait with the error in the Job's log, and s
   expect(message).toMatch(/config set --path \S+recovery\.nx-postgresql-b\.targetTime.*config rm --path/s);
 });
 
+test("a failed upgrade ends the wait at once with the complaint of pg_upgrade, unless the image was set back", async () => {
+  const name = "nx-postgresql-b-1-major-upgrade";
+  const healthy = status;
+  status = {
+    phase: "Upgrading Postgres major version",
+    currentPrimary: "nx-postgresql-b-1",
+    pgDataImageInfo: { majorVersion: 16 },
+  };
+  jobs = [{ metadata: { name, labels: { "cnpg.io/jobRole": "major-upgrade" } }, status: { failed: 1 } }];
+  const containerStatuses = [{ name: "major-upgrade", state: { terminated: { exitCode: 1 } } }];
+  pods = [{ metadata: { name: "p" }, status: { phase: "Failed", containerStatuses } }];
+  const printed = [
+    "Checking cluster versions      ok",
+    "Checking for presence of required libraries      fatal",
+    "Failure, exiting",
+  ];
+  log = [...printed.map((msg) => ({ logger: "pg_upgrade", msg })), { error: "exit status 1" }]
+    .map((line) => JSON.stringify(line))
+    .join("\n");
+  expect(await problem(Infinity)).toMatch(
+    /has failed: Checking for presence of required libraries fatal Failure, exiting\n.*config rm --path \S+recovery\.nx-postgresql-b`/,
+  );
+
+  status = { ...status, pgDataImageInfo: { majorVersion: 17 } };
+  const end = polls + 5;
+  operate = () => void (polls > end && (status = healthy));
+  expect(await problem()).toBe("");
+});
+
 /** CloudNativePG 1.31 restores in an init container of the server's pod. */
 function restores(container: object, phase = unrecoverable): void {
   status = { phase, pvcCount: 1, initializingPVC: ["nx-postgresql-b-1"] };

@@ -148,8 +148,9 @@ export class Pipeline {
 
   async #follow(table: string, isolationLevel: number): Promise<Reader> {
     const reader = { operations: [] as string[], copy: new Copy() };
-    const options = { topics: [topicOf(table)], mode: "earliest", autocommit: false, isolationLevel } as const;
-    (await this.#consumer().consume(options)).on("data", ({ topic, key, value }) => {
+    const topics = [topicOf(table)];
+    const stream = await this.#consumer().consume({ topics, mode: "earliest", autocommit: false, isolationLevel });
+    stream.on("data", ({ topic, key, value }) => {
       if (value) reader.operations.push((JSON.parse(value) as { op: string }).op);
       reader.copy.apply({ topic, key, value, headers: [] });
     });

@@ -158,8 +158,19 @@ export function testObstacles(capture: Capture): void {
     capture.prepare();
   });
 
+  const carriesNullLabels = capture.version === "3.8";
+  if (carriesNullLabels) {
+    test("NULL in an array of an enum arrives", async () => {
+      await capture.write(`create type sale.method as enum ('card'); ${created("methods sale.method[] not null")}`);
+      await capture.write(`insert into ${table} values (1, '{card,NULL}')`);
+      expect(capture.copyOf(table)).toEqual([{ id: 1, methods: ["card", null] }]);
+    });
+  }
+
   test.each([
-    ["NULL in an array of an enum", {}, "sale.method[] not null", "'{card,NULL}'"],
+    ...(carriesNullLabels
+      ? []
+      : [["NULL in an array of an enum", {}, "sale.method[] not null", "'{card,NULL}'"] as const]),
     ["NaN under numericFormat precise", { numericFormat: "precise" }, "numeric(9,2) not null default 0", "'NaN'"],
     ["a large array from before the upgrade", {}, "real[] storage external not null", "array_fill(1, '{3000}')"],
   ])("when %s stops capture, the worker's check names the table and the way out", async (_, settings, type, value) => {

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { captureFiles } from "../../../components/stores/debezium/capture/files.ts";
-import { scripts } from "./server.ts";
+import { scripts } from "./postgresql-pod.ts";
 
 /** Puts the SQL of change data capture where the server's user can read it, as its Job mounts it. Returns the file to run. */
 export function mountCapture(): string {

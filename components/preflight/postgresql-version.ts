@@ -2,11 +2,11 @@ import type { V1StatefulSet } from "@kubernetes/client-node";
 import type { Settings } from "../settings/index.ts";
 import { setCommand } from "../settings/commands.ts";
 import { clusterImage, majorOf, type ChosenImage } from "../settings/postgresql-images.ts";
+import { clusterNames } from "../settings/postgresql-recovery.ts";
 import { kindOf, metadataOf, type PlannedResource } from "../layer/capacity/workload.ts";
 import { refused, warning, type Finding } from "../kubernetes/client/finding.ts";
 import type { ClusterApi, Sent } from "../kubernetes/client/api.ts";
 import { usesCloudNativePg } from "../layer/operators/installed.ts";
-import { plannedClusters } from "../stores/postgresql/cloudnative-pg/clusters.ts";
 import { liveObject, rolledOutImage } from "./live.ts";
 
 /** The major version that this program is made for. */
@@ -98,9 +98,9 @@ export function checkDebeziumVersion(_: ClusterApi, settings: Settings): Promise
     ]);
   }
   // A copy counts too, so that a rehearsal finds this before the applications are stopped.
-  const majors = plannedClusters(settings.postgresql).map(
-    ({ name }) => majorOf(chosenImage(settings, name).image) ?? supported,
-  );
+  const majors = clusterNames(settings.postgresql)
+    .filter((name) => settings.postgresql.retired[name] !== "deleted")
+    .map((name) => majorOf(chosenImage(settings, name).image) ?? supported);
   const major = Math.max(...majors);
   if (major < 18 || !/:3\.0(\.[^/]*|@.*)?$/.test(images.debezium)) return Promise.resolve([]);
   return Promise.resolve([

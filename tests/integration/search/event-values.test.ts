@@ -111,7 +111,8 @@ test("events of every type have the same values as with PostgreSQL's defaults", 
 test("events keep the producer's codec, whatever the brokers' is", async () => {
   const segment = "/tmp/data-0/usual.sale.kinds-0/00000000000000000000.log";
   const { output } = await brokers.pod.run(["/opt/kafka/bin/kafka-dump-log.sh", "--files", segment]);
-  expect(new Set(output.match(/(?<=compresscodec: )\w+/g))).toEqual(new Set(["gzip"]));
+  // The markers that end transactions are control batches, which are never compressed.
+  expect(new Set(output.match(/(?<=isControl: false .*compresscodec: )\w+/g))).toEqual(new Set(["gzip"]));
 });
 
 test("in place of an idle hand-made connector, the layer's goes on without a gap or a snapshot, and writes the same form", async () => {

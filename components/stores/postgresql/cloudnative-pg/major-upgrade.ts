@@ -10,13 +10,14 @@ import { isHibernated, plannedClusters, type PlannedCluster } from "./clusters.t
 import { hasNoData, isUpgrading, pendingWork, type ClusterState, type LiveClusters } from "./state.ts";
 
 /** The operator's annotation that turns `archive_mode` off. */
-export const withoutArchive = { "cnpg.io/skipWalArchiving": "enabled" } as const;
+const skipArchive = "cnpg.io/skipWalArchiving";
+export const withoutArchive = { [skipArchive]: "enabled" } as const;
 
 export const upgradePage = "docs/upgrade-postgresql.md";
 
 /** Whether it is a copy whose upgrade has not finished. Applications have never used such a cluster, so it has no data of its own. */
 export const awaitsUpgrade = (cluster: ClusterState): boolean =>
-  isUpgrading(cluster) || cluster.metadata?.annotations?.["cnpg.io/skipWalArchiving"] === "enabled";
+  isUpgrading(cluster) || cluster.metadata?.annotations?.[skipArchive] === withoutArchive[skipArchive];
 
 /** What this update does for a cluster's `upgradeTo`; undefined if nothing is left to do. */
 export function upgradeStep(

@@ -38,6 +38,9 @@ export const commonLabels = {
   "app.kubernetes.io/managed-by": "pulumi",
 };
 
+/** The query that makes the API server list only what is part of the data layer. */
+export const ofLayer = `labelSelector=app.kubernetes.io/part-of%3D${commonLabels["app.kubernetes.io/part-of"]}`;
+
 /** Whether labels are those of a pod of the data layer. Unlike its objects, its pods may be managed by an operator. */
 export const isPartOfDataLayer = (labels: Readonly<Record<string, string>> = {}): boolean =>
   labels["app.kubernetes.io/part-of"] === commonLabels["app.kubernetes.io/part-of"];

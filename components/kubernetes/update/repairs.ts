@@ -5,14 +5,12 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClusterApi, List, LiveObject, ObjectReference } from "../client/api.ts";
 import { log } from "../../contract/messages.ts";
-import { isOfDataLayer } from "../../contract/names.ts";
+import { isOfDataLayer, ofLayer } from "../../contract/names.ts";
 import { reasonToRepair, type Observed } from "./repair-reasons.ts";
 import { writeTo } from "./writes.ts";
 
 /** This annotation has the time of the last repair. The program repeats the cluster's value, or the next update would remove it. */
 export const stamp = "bana.data/repaired";
-
-const ofLayer = "labelSelector=app.kubernetes.io/part-of%3Dbana-data-layer";
 
 const lists = {
   Service: `/api/v1/services?${ofLayer}`,

@@ -9,6 +9,7 @@ import { sameNodes } from "../../settings/node-pools.ts";
 import type { ClusterApi, List } from "../../kubernetes/client/api.ts";
 import type { PodStatus } from "../../kubernetes/client/container-problems.ts";
 import { Refusal } from "../../contract/messages.ts";
+import { ofLayer } from "../../contract/names.ts";
 import { readDownPods } from "../../kubernetes/update/lost-pods.ts";
 import { FreeResources } from "./free-resources.ts";
 import { fewestDomains, nameOf, nodesOf, takesPods } from "./nodes.ts";
@@ -198,9 +199,7 @@ async function budgetOn(nodes: readonly V1Node[], store: ReplicatedStore, { volu
 }
 
 async function largePools(cluster: ClusterApi, { nodePools }: Settings, nodes: readonly V1Node[]) {
-  const deployments = await cluster.itemsAt<Placed>(
-    "/apis/apps/v1/deployments?labelSelector=app.kubernetes.io/part-of%3Dbana-data-layer",
-  );
+  const deployments = await cluster.itemsAt<Placed>(`/apis/apps/v1/deployments?${ofLayer}`);
   // The operator makes the poolers' Deployments, without the layer's labels.
   const poolers = await cluster.itemsAt<Placed>("/apis/apps/v1/namespaces/nx-persistent/deployments");
   const inForce = [...deployments, ...poolers].filter(hasRule).map(nodeSelectorOf);

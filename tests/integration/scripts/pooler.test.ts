@@ -3,6 +3,7 @@ import { afterEach, describe, expect, test } from "@jest/globals";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import pg from "pg";
+import { resumeCommand } from "../../../components/stores/postgresql/cloudnative-pg/names.ts";
 import { detailsOf } from "../../../tools/launcher/status/messages.ts";
 import { cloudNativePgPooler } from "../../../tools/local/images/cloudnative-pg.ts";
 import { pgbouncer } from "../../../tools/local/images/postgresql.ts";
@@ -133,6 +134,7 @@ async function checkedPooler(ini = onStatefulSets(settingsWith({ pgbouncer: pool
     ...{ LISTEN_PORT: String(port), PRIMARY_HOST: "127.0.0.1", PRIMARY_PORT: String(primary.port) },
     // The operator's pooler has its admin console in the environment.
     ...{ PGHOST: "127.0.0.1", PGPORT: String(port), PGDATABASE: "pgbouncer", PGUSER: "postgres" },
+    POOLER_NAME: "nx-postgresql-pooler",
   };
   const read = (file: string) =>
     readFileSync(path.resolve(import.meta.dirname, "../../../components/stores/postgresql", file), "utf8");
@@ -167,6 +169,15 @@ test("the checks of both poolers offer no command from a setting of the applicat
   } finally {
     primary.sql(`alter role ${application} reset local_preload_libraries`);
   }
+});
+
+test("the checks of both poolers fail at a pause, and the operator's offers the command that status does", async () => {
+  const checks = await checkedPooler();
+  await (await connect("postgres", "pgbouncer")).query("pause");
+  const found = await checks(600);
+  const paused = { code: 1, output: expect.stringMatching(/^failure: \[pooler-not-serving\] .* is paused/) };
+  expect(found).toEqual([paused, paused]);
+  expect(detailsOf(found[1].output)).toContainEqual({ command: resumeCommand("nx-postgresql-pooler") });
 });
 
 test("the checks of both poolers say plainly that a pool is used up", async () => {

@@ -1,10 +1,16 @@
 /** A pooler that the watchdog has paused for a switchover needs no person until its deadline has passed. */
 import type { Connection } from "../../../components/contract/connection.ts";
+import { ofLayer } from "../../../components/contract/names.ts";
 import { problemLine } from "../../../components/contract/problems/index.ts";
 import type { ClusterApi, List, LiveObject } from "../../../components/kubernetes/client/api.ts";
 import { until } from "../../../components/kubernetes/client/until.ts";
 import { apiVersion } from "../../../components/stores/postgresql/cloudnative-pg/api.ts";
-import { namespace, pauseDeadline, resumeCommand } from "../../../components/stores/postgresql/cloudnative-pg/names.ts";
+import {
+  namespace,
+  pauseDeadline,
+  poolersOf,
+  resumeCommand,
+} from "../../../components/stores/postgresql/cloudnative-pg/names.ts";
 import { hasFailure, type Problem } from "./report.ts";
 
 type Api = Pick<ClusterApi, "lookUpAgain" | "time">;
@@ -22,10 +28,12 @@ const LONGEST_MS = 60_000;
 
 /** The pause that the transaction pooler's `Pooler` asks for, whether or not its pods obey. */
 async function pauseOf(api: Api): Promise<Pause | undefined> {
-  const ours = "labelSelector=app.kubernetes.io/part-of%3Dbana-data-layer";
-  const { object } = await api.lookUpAgain<List<Pooler>>(`/apis/${apiVersion}/namespaces/${namespace}/poolers?${ours}`);
+  const suffix = poolersOf("").transaction;
+  const { object } = await api.lookUpAgain<List<Pooler>>(
+    `/apis/${apiVersion}/namespaces/${namespace}/poolers?${ofLayer}`,
+  );
   const { metadata } =
-    object?.items.find((each) => each.spec?.pgbouncer?.paused && each.metadata.name.endsWith("-pooler")) ?? {};
+    object?.items.find((each) => each.spec?.pgbouncer?.paused && each.metadata.name.endsWith(suffix)) ?? {};
   if (metadata === undefined) return undefined;
   const left = Date.parse(metadata.annotations?.[pauseDeadline] ?? "") - ((await api.time()) ?? Date.now());
   const isPlanned = left >= 0 && left <= LONGEST_MS;

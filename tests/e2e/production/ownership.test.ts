@@ -28,7 +28,7 @@ async function identities(): Promise<string> {
   ]);
   // Jobs run once more.
   return [
-    ...uids.split("\n").filter((line) => !/-init-|-cdc-|-store-check|-backup-/.test(line)),
+    ...uids.split("\n").filter((line) => !/-init-|-cdc-|-trial-|-store-check|-backup-/.test(line)),
     ...secrets.split("\n"),
   ]
     .sort()

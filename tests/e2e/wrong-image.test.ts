@@ -123,6 +123,8 @@ describe("PostgreSQL's servers change one after the other while a client writes"
   test("a mistyped image costs only the replica, and the right one heals it; fewer connections follow more", async () => {
     const writer = startWriter(client, operator);
     const { uid } = (await get<Pod>("pod", primary)).metadata;
+    // With parameters, their trial would fail on the image before the replica gets it.
+    await unset("postgresql.parameters");
     await configure("images.postgresql", "local.bana/debian-postgresql:none");
     const { code, stdout, stderr } = await tryPulumi(["up", "--yes", "--skip-preview"]);
     expect(code).not.toBe(0);

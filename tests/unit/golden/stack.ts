@@ -1,8 +1,9 @@
 import { beforeAll, describe, expect, test } from "@jest/globals";
+import type { Output, ResourceTransformationArgs } from "@pulumi/pulumi";
 import { hostAndPort } from "../../../components/contract/address.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
 import { namespaces } from "../../../components/contract/names.ts";
-import { readFormer } from "../../../components/ownership/adoption.ts";
+import { keepValues, readFormer } from "../../../components/ownership/adoption.ts";
 import { clusterOf } from "./adoption.ts";
 import { componentsOf } from "../../support/golden/documents.ts";
 import { comparedWithGolden } from "../../support/golden/files.ts";
@@ -75,6 +76,18 @@ export function describeStack(stack: string): void {
       const ids = resources.filter(({ type, name }) => /:Random(Id|Uuid)$/.test(type) && !others.includes(name));
       expect(ids.map(({ name }) => name)).toEqual(
         former.kafka["cluster-id"] === undefined ? [] : ["nx-kafka-cluster-id"],
+      );
+    });
+
+    test("keeps the key of the watchdog's webhook in a state that takes the layer over", async () => {
+      const keep = keepValues(await readFormer(clusterOf(resources)));
+      const kept = resources
+        .filter(({ type }) => type.endsWith(":Stash"))
+        .flatMap(({ type, name }) => keep({ type, name, props: {} } as ResourceTransformationArgs) ?? [])
+        .map(({ props }) => new Promise<string>((resolve) => (props["input"] as Output<string>).apply(resolve)));
+      const webhooks = resources.filter(({ type, name }) => /Webhook/.test(type) && name === "nx-postgresql-watchdog");
+      expect((await Promise.all(kept)).map((text) => JSON.parse(text) as unknown)).toEqual(
+        webhooks.map(() => ({ key: "<key>", certificate: "<certificate>" })),
       );
     });
 

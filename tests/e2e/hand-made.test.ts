@@ -3,6 +3,13 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import {
+  askWorker,
+  type Connectors,
+  listConnectors,
+  positionIn,
+  predecessorIn,
+} from "../../components/ownership/hand-made/connectors.ts";
+import {
   logins,
   missing,
   none,
@@ -67,6 +74,13 @@ async function usersAndSlots(): Promise<{ readonly users: readonly string[]; rea
     users: [...users.matchAll(/user-principal '(.*?)'/g)].map(([, user = ""]) => user).sort(),
     slots: slots.split("\n"),
   };
+}
+
+async function storedPosition(): Promise<number | undefined> {
+  const ask = (argv: readonly string[]) =>
+    kubectl(["exec", "deployment/nx-debezium", "--namespace=nx-search", "--", ...argv]);
+  const connector = predecessorIn(JSON.parse(await ask(listConnectors)) as Connectors);
+  return positionIn(await ask(askWorker(`/${connector}/offsets`, "--fail")));
 }
 
 /** Fails unless the tool in namespace `reports` reaches the primary through its own Service and policy. */
@@ -137,6 +151,8 @@ test("a layer that somebody made by hand is taken over under running application
   const changes = (verb: string) => lines.flatMap((line) => (line.startsWith(verb) ? line.slice(verb.length + 1) : []));
   tickets.stream([], { onLine: (line) => lines.push(line) });
   await eventually(() => changes("got").includes("d 1"), { timeout: 180 });
+  // Kafka Connect stores its position only once a minute, and the takeover cannot go on from it before.
+  await eventually(async () => expect(await storedPosition()).toBeDefined(), { timeout: 180 });
 
   const refused = await user.try("pulumi preview");
   expect(refused.code).not.toBe(0);

@@ -138,7 +138,10 @@ export const expectOnlyVerifiedTls = () =>
 
 export async function expectToolsToConnect(): Promise<void> {
   const connect = (store: string, ...args: string[]) => launch(["connect", store, "--", ...args]);
-  await eventually(() => launch(["status"]), { timeout: 240 });
+  // A check that cannot connect with TLS only warns.
+  await eventually(async () => expect(await launch(["status"])).not.toContain("could not be checked"), {
+    timeout: 240,
+  });
   await expect(connect("postgres", "--dbname=host=127.0.0.1 sslmode=disable", "--no-password")).rejects.toThrow(
     /pg_hba.*no encryption/,
   );

@@ -151,7 +151,7 @@ test("a layer that somebody made by hand is taken over under running application
   const changes = (verb: string) => lines.flatMap((line) => (line.startsWith(verb) ? line.slice(verb.length + 1) : []));
   tickets.stream([], { onLine: (line) => lines.push(line) });
   await eventually(() => changes("got").includes("d 1"), { timeout: 180 });
-  // Kafka Connect stores its position only once a minute, and the takeover cannot go on from it before.
+  // Kafka Connect stores its position only once a minute, and the takeover needs a stored position.
   await eventually(async () => expect(await storedPosition()).toBeDefined(), { timeout: 180 });
 
   const refused = await user.try("pulumi preview");

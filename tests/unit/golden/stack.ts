@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from "@jest/globals";
-import type { Output, ResourceTransformationArgs } from "@pulumi/pulumi";
+import { isSecret, type Output, type ResourceTransformationArgs } from "@pulumi/pulumi";
 import { hostAndPort } from "../../../components/contract/address.ts";
 import type { Connection } from "../../../components/contract/connection.ts";
 import { namespaces } from "../../../components/contract/names.ts";
@@ -84,9 +84,11 @@ export function describeStack(stack: string): void {
       const kept = resources
         .filter(({ type }) => type.endsWith(":Stash"))
         .flatMap(({ type, name }) => keep({ type, name, props: {} } as ResourceTransformationArgs) ?? [])
-        .map(({ props }) => new Promise<string>((resolve) => (props["input"] as Output<string>).apply(resolve)));
+        .map(({ props }) => props["input"] as Output<string>);
+      const texts = await Promise.all(kept.map((input) => new Promise<string>((resolve) => input.apply(resolve))));
+      expect(await Promise.all(kept.map(isSecret))).not.toContain(false);
       const webhooks = resources.filter(({ type, name }) => /Webhook/.test(type) && name === "nx-postgresql-watchdog");
-      expect((await Promise.all(kept)).map((text) => JSON.parse(text) as unknown)).toEqual(
+      expect(texts.map((text) => JSON.parse(text) as unknown)).toEqual(
         webhooks.map(() => ({ key: "<key>", certificate: "<certificate>" })),
       );
     });

@@ -25,7 +25,8 @@ async function uncordonLate(): Promise<void> {
 
 beforeAll(async () => {
   await configureWriters();
-  await unset("postgresql.backup.drill");
+  // The release would refuse these settings, which it does not know.
+  for (const setting of ["postgresql.backup.drill", "postgresql.parameters", "redis.config"]) await unset(setting);
   await kubectl(["cordon", "worker-3"]);
   await Promise.all([deployRelease("40dec98"), uncordonLate()]);
   await writers.start();

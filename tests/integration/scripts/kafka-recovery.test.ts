@@ -27,7 +27,7 @@ let brokers: Brokers;
 
 async function succeeds(command: Promise<{ code: number | null; output: string }>): Promise<string> {
   const result = await command;
-  expect(result).toEqual({ code: 0, output: expect.any(String) });
+  if (result.code !== 0) throw new Error(`exit code ${result.code}: ${result.output}`);
   return result.output;
 }
 const tool = (line: string) => succeeds(brokers.tool(line).ended);
@@ -78,10 +78,14 @@ test(
 
     // A later marker of the same producer would end the transaction, but Kafka's clients change their producer ID every few hours.
     const successor = new Producer(producerOptions());
-    const dump = `kafka-dump-log.sh --print-data-log --files $(ls /tmp/data-${coordinator}/hasty-0/*.log | paste -sd,)`;
+    // Each message makes compaction replace the segments sooner than Java starts, so the dump reads a copy of them.
+    const dump = `cd "$(mktemp -d)"; cp /tmp/data-${coordinator}/hasty-0/*.log .
+      /opt/kafka/bin/kafka-dump-log.sh --print-data-log --files "$(ls "$PWD"/*.log | paste -sd,)"`;
     await eventually(async () => {
       await successor.send({ messages: messages("later", Date.now()), acks: ProduceAcks.ALL });
-      expect(await shell(`/opt/kafka/bin/${dump}`)).not.toMatch(/payload: first|endTxnMarker/);
+      const log = await shell(dump);
+      expect(log).toContain("payload: later");
+      expect(log).not.toMatch(/payload: first|endTxnMarker/);
     }, patiently);
     await successor.close();
     await brokers.startNode(away, settings);

@@ -45,6 +45,15 @@ function recycleWal(files: number): void {
   }
 }
 
+/** A replica gets its copy only once the slot has moved. Each write also puts the replica behind, so the probe waits for its replay. */
+const writeUntilProbePasses = () =>
+  eventually(async () => {
+    recycleWal(1);
+    const flushed = primary.sql("select pg_current_wal_flush_lsn()");
+    await eventually(() => second.sql(`select pg_last_wal_replay_lsn() >= '${flushed}'`) === "t");
+    expect(probe(second)).toEqual({ code: 0, output: "" });
+  });
+
 beforeAll(async () => {
   await instances.start();
   primary.sql("create table notes (note text)");
@@ -79,10 +88,7 @@ describe("the startup probe", () => {
   test("passes when the replica has the copy", async () => {
     second.configure({ sync_replication_slots: "on" });
     second.sql("select pg_reload_conf()");
-    await eventually(() => {
-      recycleWal(1);
-      expect(probe(second)).toEqual({ code: 0, output: "" });
-    });
+    await writeUntilProbePasses();
   });
 
   test("fails on a replica whose copy will not survive the WAL that it has yet to replay", async () => {
@@ -113,10 +119,7 @@ describe("the startup probe", () => {
     await eventually(() => expect(copy("invalidation_reason")).toBe("rows_removed"));
     expect(probe(second).code).toBe(1);
     follow("on");
-    await eventually(() => {
-      recycleWal(1);
-      expect(probe(second).code).toBe(0);
-    });
+    await writeUntilProbePasses();
   });
 });
 

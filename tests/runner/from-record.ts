@@ -41,8 +41,7 @@ export async function runStale({ root, print, recorder, results, runOf }: Runner
   const runnable = rows.filter(({ suite }) => runnableSuites().includes(suite));
   if (minutes === undefined || runnable.length === 0) return 0;
   const shortest = Math.min(...runnable.map((row) => row.minutes));
-  if (shortest > minutes)
-    throw new UsageError(`No stale suite fits into ${minutes} minutes. Use at least --minutes ${shortest}.`);
+  if (shortest > minutes) throw new UsageError(`No stale suite is that short. Use at least --minutes ${shortest}.`);
   const begun = performance.now();
   for (const suite of fitting(runnable, () => minutes - Math.floor((performance.now() - begun) / 60_000))) {
     await results.runInTurn([{ words: ["e2e", suite.name], run: recorder.recording(suite, {}, runOf(suite)) }]);

@@ -31,7 +31,11 @@ function standings(root: string, suites: readonly Suite[]): Standing[] {
     const minutes = pass?.minutes ?? suite.minutes ?? usualMinutes;
     if (pass === undefined) return { suite, minutes, reason: "no pass is recorded" };
     if (findCommit(root, pass.commit) === undefined)
-      return { suite, minutes, reason: `this clone lacks the commit ${pass.commit.slice(0, 8)}` };
+      return {
+        suite,
+        minutes,
+        reason: `Git lacks the commit ${pass.commit.slice(0, 8)}; use a clone with all history`,
+      };
     const paths = pathsOf(suite);
     const changed = changedSince(root, pass.commit).filter((file) =>
       paths.some((path) => `${file}/`.startsWith(`${path}/`)),

@@ -175,7 +175,7 @@ describe("stale suites", () => {
     write("tests/e2e/move-postgresql.test.ts");
     const chosen = named("core", "migrate", "production-takeover", "local-major", "policy-pack", "production-tls");
     expect(staleSuites(root, chosen).map(({ suite, reason }) => `${suite.name}: ${reason}`)).toEqual([
-      "policy-pack: this clone lacks the commit aaaaaaaa",
+      "policy-pack: Git lacks the commit aaaaaaaa; use a clone with all history",
       "production-tls: no pass is recorded",
       `production-takeover: ${source} changed`,
       `migrate: ${source} changed`,

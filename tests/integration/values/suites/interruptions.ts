@@ -21,14 +21,19 @@ export function testInterruptions(capture: Capture): void {
     await capture.write(`${fill("sale.t")}; ${fill("sale.u")}`);
   }
 
+  /** Inserts a row and waits for its event, but not for the end of any snapshot. */
+  async function sendOrder(id: number): Promise<void> {
+    await capture.column("insert into sale.orders values ($1)", id);
+    await eventually(async () => {
+      await capture.connector.read();
+      return capture.copyOf("sale.orders").some((row) => row["id"] === id);
+    }, patience);
+  }
+
   /** Expects that events flow while the application's migration is open, and commits it. */
   async function expectEventsBesideMigration(): Promise<void> {
     await untilFound("select from debezium.request having count(*) > 0 and count(ticket) = 0");
-    await capture.superuser.query("insert into sale.orders values (1)");
-    await eventually(async () => {
-      await capture.connector.read();
-      return capture.messages("sale.orders").length > 0;
-    }, patience);
+    await sendOrder(1);
     expect(await capture.column("select max(failures) from debezium.request")).toEqual([0]);
     await capture.application.query("commit");
     await capture.settle();
@@ -124,18 +129,14 @@ export function testInterruptions(capture: Capture): void {
       create trigger hold before insert on debezium.wal_position for each row execute function pg_temp.hold();
       call debezium.send_tables('sale.t')`);
     await untilFound("select from debezium.request where ended_at is not null");
-    await capture.superuser.query("insert into sale.orders values (1)");
-    await eventually(async () => {
-      await capture.connector.read();
-      return capture.messages("sale.orders").length > 0;
-    }, patience);
+    await sendOrder(1);
     await capture.connector.stop();
     await untilFound("select from pg_replication_slots where not active");
     const [session] = await capture.column("select session from debezium.reader");
     await capture.connector.start(capture.database);
     await untilFound(`select from debezium.reader where session <> '${String(session)}'`);
-    // The first heartbeat can come before the stream.
-    await untilFound("select from pg_replication_slots where active");
+    // Debezium first searches for its position on another connection, and can send a heartbeat meanwhile. Only an event proves that it streams.
+    await sendOrder(2);
     const before = await sender();
     await capture.superuser.query("drop function pg_temp.hold cascade");
     await capture.settle();

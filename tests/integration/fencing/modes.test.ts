@@ -63,10 +63,9 @@ describe.each([
       await eventually(() => expect(new Set(eventsOf(consumer))).toEqual(events), patience);
       await consumer.stop();
     }
-    // Each offset is a message: an event, or the tombstone of a delete.
-    const { operations } = readers[1];
+    // Each offset is a message, so none is the marker of a transaction.
     const offsets = (await pipeline.ends("plain"))?.reduce((sum, end) => sum + Number(end), 0);
-    await eventually(() => expect(operations.length + operations.filter((op) => op === "d").length).toBe(offsets));
+    await eventually(() => expect(readers[1].messages).toBe(offsets));
   });
 
   test("the probe sees the progress of a worker that does not fence", async () => {

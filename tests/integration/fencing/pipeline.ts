@@ -30,6 +30,8 @@ export const settingsOf = (given: object = {}) =>
 export interface Reader {
   /** The operations of the events so far. */
   readonly operations: readonly string[];
+  /** The number of messages so far, including tombstones. */
+  readonly messages: number;
   readonly copy: InstanceType<typeof Copy>;
 }
 
@@ -165,10 +167,11 @@ export class Pipeline {
   }
 
   async #follow(table: string, isolationLevel: number): Promise<Reader> {
-    const reader = { operations: [] as string[], copy: new Copy() };
+    const reader = { operations: [] as string[], messages: 0, copy: new Copy() };
     const topics = [topicOf(table)];
     const stream = await this.#consumer().consume({ topics, mode: "earliest", autocommit: false, isolationLevel });
     stream.on("data", ({ topic, key, value }) => {
+      reader.messages++;
       if (value) reader.operations.push((JSON.parse(value) as { op: string }).op);
       reader.copy.apply({ topic, key, value, headers: [] });
     });

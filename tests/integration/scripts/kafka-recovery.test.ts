@@ -78,8 +78,9 @@ test(
 
     // A later marker of the same producer would end the transaction, but Kafka's clients change their producer ID every few hours.
     const successor = new Producer(producerOptions());
-    // Each message makes compaction replace the segments sooner than Java starts, so the dump reads a copy of them.
-    const dump = `cd "$(mktemp -d)"; cp /tmp/data-${coordinator}/hasty-0/*.log .
+    // Each message makes compaction replace the segments sooner than Java starts, so the dump reads a copy of them. The copy is
+    // complete only if it has the first segment, which is missing for a moment during that replacement.
+    const dump = `cd "$(mktemp -d)"; cp /tmp/data-${coordinator}/hasty-0/*.log .; ls 00000000000000000000.log
       /opt/kafka/bin/kafka-dump-log.sh --print-data-log --files "$(ls "$PWD"/*.log | paste -sd,)"`;
     await eventually(async () => {
       await successor.send({ messages: messages("later", Date.now()), acks: ProduceAcks.ALL });

@@ -141,11 +141,14 @@ describe.each(["StatefulSets", "CloudNativePG"])("a stopping pooler on %s", (imp
 
 test.concurrent("a stopping pooler keeps its clients through the longest pause, and accepts RESUME", async () => {
   const { old, end } = await replaced("CloudNativePG", 20);
-  const late = await connect(old.port);
+  const [late, waiting] = await Promise.all([connect(old.port), connect(old.port)]);
   await old.rows("pause");
+  // The pool's transactions usually wait too, but all of them may already have moved to the successor.
+  const answered = waiting.query("select").then(() => waiting.end());
   const stopped = old.stop();
   await soon(async () => (await old.rows("show pools")).some((pool) => Number(pool["maxwait"]) >= 50));
   await old.rows("resume");
+  await answered;
   // This client was idle for longer than a stop usually waits.
   await late.query("select");
   await late.end();

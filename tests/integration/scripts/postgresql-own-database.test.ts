@@ -146,7 +146,9 @@ describe("through the pooler", () => {
           const name = mode === "session" ? sessions : "identity";
           const first = await eventually(() => connect("keycloak", name, poolerPort), { interval: 0.2 });
           await first.query("select pg_advisory_lock(1) from realms");
-          const { rowCount } = await first.query("select from pg_locks where locktype = 'advisory'");
+          const { rowCount } = await first.query(
+            "select from pg_locks where locktype = 'advisory' and pid = pg_backend_pid()",
+          );
           expect(rowCount).toBe(mode === "session" ? 1 : 0);
           await expect(connect("gitea", name, poolerPort)).rejects.toThrow("permission denied");
 

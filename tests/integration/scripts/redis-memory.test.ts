@@ -124,7 +124,7 @@ describe("the check", () => {
       const socket = connect({ port: nodes.port, host: nodes.address(0), localAddress: nodes.address(99) });
       sockets.push(socket.on("error", () => undefined));
       socket.write(`AUTH ${password}\r\n`);
-      return String(await once(socket, "data"));
+      await once(socket, "data");
     };
     const [key, certificate, tlsPort] = [nodes.volume(0, "key"), nodes.volume(0, "certificate"), "26380"];
     const selfSigned = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=redis".split(" ");
@@ -135,7 +135,8 @@ describe("the check", () => {
     expect(await check()).toEqual(
       only(0, /warning: \[redis-connections\] nx-redis-0 .* 80 of them come from 127.0.17.100/),
     );
-    while ((await leak()).startsWith("+OK"));
+    // The leaked connections alone now fill the node, so it stays full while the layer's own clients come and go.
+    await configure("maxclients", "80");
     const full = only(1, /failure: \[redis-connections\] nx-redis-0 refuses new connections.*connections.sh/);
     expect([await check(), await nodes.script(0, "check.sh")]).toEqual([full, full]);
     expect(await nodes.script(0, "check.sh", { PORT: tlsPort, TLS_CA: certificate })).toEqual(full);

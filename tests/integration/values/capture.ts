@@ -147,7 +147,7 @@ export class Capture {
     await this.superuser.query(command);
   }
 
-  /** Drops the application's tables and types, and what the consumer and the layer know of them. */
+  /** Drops the application's tables and types, the objects of gate.ts, and what the consumer and the layer know of them. */
   async clear(): Promise<void> {
     const drops = await this.column(
       `select format('drop %s if exists %s cascade', case typtype when 'c' then 'table' else 'type' end, t.oid::regtype)
@@ -155,7 +155,7 @@ export class Capture {
         where typowner = $1::regrole and (typtype in ('d', 'e') or relkind in ('r', 'p')) order by typtype`,
       this.application.user,
     );
-    for (const drop of drops) await this.superuser.query(drop);
+    for (const drop of ["drop schema if exists test cascade", ...drops]) await this.superuser.query(drop);
     // A test that has failed with a stopped connector must not take the later ones along.
     if (this.connector.failure !== "") {
       await this.connector.dropPosition();

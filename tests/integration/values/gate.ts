@@ -41,9 +41,6 @@ export async function atWatermark(
       as 'begin if nextval(''test.watermarks'') = ${watermark} then perform ${gate}; end if; return new; end';
     create trigger gate before insert on debezium.signal for each row when (new.type ^@ 'snapshot-window')
       execute function test.count_watermark()`);
-  try {
-    await atGate(capture, start, action);
-  } finally {
-    await capture.superuser.query("drop function test.count_watermark cascade; drop sequence test.watermarks");
-  }
+  // The trigger stays until the test has ended, because dropping it would lock the table that the running snapshot writes to.
+  await atGate(capture, start, action);
 }

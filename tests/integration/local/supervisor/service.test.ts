@@ -22,11 +22,13 @@ const soon = { interval: 0.02 };
 test("a killed service is restarted, and its output is in its log", async () => {
   const service = new Service(definition("killed", "echo started; exec sleep 60"), logs, () => undefined);
   await service.run();
+  const log = () => readFileSync(path.join(logs, "killed.log"), "utf8");
+  await eventually(() => log() === "started\n", soon);
   const first = service.status.pid;
   process.kill(first ?? 0, "SIGKILL");
   await eventually(() => service.status.state === "ready" && service.status.pid !== first, soon);
   expect(service.status).toMatchObject({ restarts: 1, lastExit: "signal SIGKILL" });
-  await eventually(() => readFileSync(path.join(logs, "killed.log"), "utf8") === "started\nstarted\n", soon);
+  await eventually(() => log() === "started\nstarted\n", soon);
   await service.stop();
   expect(service.status.state).toBe("stopped");
 });

@@ -15,10 +15,19 @@ export function testInterruptions(capture: Capture): void {
   const reads = (table: string) => capture.messages(table).filter(({ value }) => value?.includes('"op":"r"'));
   const sentRows = (table: string) => new Set(reads(table).map(({ key }) => key)).size;
   const untilFound = (query: string) => eventually(async () => (await capture.column(query)).length > 0, patience);
-  const seed = () => capture.application.query(["sale.t", "sale.u"].flatMap((t) => [create(t), fill(t)]).join(";"));
   async function createAndFill(): Promise<void> {
     await capture.write(`${create("sale.t")}; ${create("sale.u")}`);
     await capture.write(`${fill("sale.t")}; ${fill("sale.u")}`);
+  }
+
+  /**
+   * Requests a repair as the layer does for tables that are created and filled in one transaction. With such a transaction, Debezium
+   * sometimes misses the key, and the repair then needs a restart of the task. That case is in races.ts.
+   */
+  async function repair(): Promise<void> {
+    await createAndFill();
+    await capture.column(`insert into debezium.request (table_id, is_held, is_repair)
+      values ('sale.t'::regclass, false, true), ('sale.u'::regclass, false, true)`);
   }
 
   /** Inserts a row and waits for its event, but not for the end of any snapshot. */
@@ -52,7 +61,7 @@ export function testInterruptions(capture: Capture): void {
       await createAndFill();
       await capture.column("call debezium.send_tables('sale.t', 'sale.u')");
     };
-    await atWatermark(capture, watermarks[step], kind === "a repair" ? seed : request, () =>
+    await atWatermark(capture, watermarks[step], kind === "a repair" ? repair : request, () =>
       capture.application.query("begin; alter table sale.t add check (id > 0)"),
     );
     await expectEventsBesideMigration();
@@ -83,7 +92,7 @@ export function testInterruptions(capture: Capture): void {
     ["alter table sale.t rename to renamed", "beforeSecondChunk"],
   ] as const)("`%s` during a repair does not restart the task: %s", async (statement, step) => {
     const before = await sender();
-    await atWatermark(capture, watermarks[step], seed, () => capture.application.query(statement));
+    await atWatermark(capture, watermarks[step], repair, () => capture.application.query(statement));
     await capture.settle();
     expect([sentRows("sale.u"), await sender()]).toEqual([1100, before]);
   });
@@ -92,7 +101,7 @@ export function testInterruptions(capture: Capture): void {
     "`%s` between two chunks of a repair does not restart the task",
     async (change) => {
       const before = await sender();
-      await atWatermark(capture, watermarks.beforeSecondChunk, seed, () =>
+      await atWatermark(capture, watermarks.beforeSecondChunk, repair, () =>
         capture.application.query(`alter table sale.t ${change}`),
       );
       await capture.settle();

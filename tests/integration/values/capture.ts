@@ -147,7 +147,7 @@ export class Capture {
     await this.superuser.query(command);
   }
 
-  /** Drops the application's tables and types, the objects of gate.ts, and what the consumer and the layer know of them. */
+  /** Drops the objects of gate.ts, the application's tables and types, and what the consumer and the layer know of those tables. */
   async clear(): Promise<void> {
     const drops = await this.column(
       `select format('drop %s if exists %s cascade', case typtype when 'c' then 'table' else 'type' end, t.oid::regtype)

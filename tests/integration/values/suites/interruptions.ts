@@ -21,8 +21,8 @@ export function testInterruptions(capture: Capture): void {
   }
 
   /**
-   * Requests a repair as the layer does for tables that are created and filled in one transaction. With such a transaction, Debezium
-   * sometimes misses the key, and the repair then needs a restart of the task. That case is in races.ts.
+   * Requests a repair directly. The layer requests one for a table that is created and filled in one transaction, but Debezium then
+   * sometimes misses the key, and the repair restarts the task. races.ts tests that case.
    */
   async function repair(): Promise<void> {
     await createAndFill();

@@ -36,7 +36,9 @@ export const images = z.strictObject({
     )
     .default("quay.io/debezium/connect:3.8.0.Final"),
   node: image()
-    .describe("Node.js 26, which runs the search workers and maintains the clients' Typesense keys")
+    .describe(
+      "Node.js 26, which runs the search workers, the Jobs of Kafka on StatefulSets, and the pod that maintains Typesense's keys",
+    )
     .default("node:26-alpine"),
   postgresqlExporter: image()
     .describe("PostgreSQL exporter. From 0.20 on, its tag must begin with the version. Not used with CloudNativePG")

@@ -11,7 +11,24 @@ interface Given {
 /** Refuses settings of Strimzi for another implementation, and versions of Kafka that the operator does not run. */
 export function kafkaFitsImplementation({ kafka, operators }: Given, context: z.core.$RefinementCtx): void {
   if (kafka.implementation === "strimzi") kafkaFitsOperator(kafka, operators.strimzi, context);
-  else refuseSettingsOfStrimzi(kafka, context);
+  else {
+    refuseSettingsOfStrimzi(kafka, context);
+    refuseLongUserNames(kafka, context);
+  }
+}
+
+/** On StatefulSets, a user's name is part of the annotation `checksum/user-NAME`, whose last part may have 63 characters. */
+export const longestUserName = 58;
+
+function refuseLongUserNames({ users }: KafkaSettings, context: z.core.$RefinementCtx): void {
+  for (const name of Object.keys(users).filter(({ length }) => length > longestUserName)) {
+    context.addIssue({
+      code: "custom",
+      path: ["kafka", "users", name],
+      message: `has more than ${longestUserName} characters, which Kubernetes cannot take with kafka.implementation statefulset`,
+      params: { remove: true },
+    });
+  }
 }
 
 /** They would mislead: the StatefulSet restricts only `clients`, and its image decides on the version. */

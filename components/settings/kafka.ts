@@ -70,6 +70,7 @@ const userName = z
     /^[a-z0-9]([a-z0-9.-]{0,98}[a-z0-9])?$/,
     "is not a user name (lower case letters, digits, `.` and `-`, at most 100 characters)",
   )
+  .refine((name) => !/[.-]\.|\.-/.test(name), "has a `.` beside a `.` or `-`, which the name of its Secret cannot have")
   .refine((name) => !name.startsWith("nx."), "starts with `nx.`, which is reserved for the data layer's users");
 
 const topic = z.strictObject({

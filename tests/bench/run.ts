@@ -19,6 +19,7 @@ import { failover } from "./failover.ts";
 import { forward } from "./forward.ts";
 import { growth } from "./growth.ts";
 import { idle, idlePeriod } from "./idle.ts";
+import { kafkaJobs } from "./kafka-jobs.ts";
 import { kafka } from "./kafka.ts";
 import { inTurns, type Measurement, seconds, table, timed } from "./measure.ts";
 import { memory } from "./memory.ts";
@@ -95,6 +96,7 @@ const partsWithoutCluster: Readonly<
 > = {
   commands: { title: "Start of the commands", run: commandStart },
   scale: { title: "A large data layer", run: scale },
+  "kafka-jobs": { title: "Kafka's Jobs", run: () => kafkaJobs() },
   // Loading this part copies PostgreSQL's scripts to a temporary folder.
   migrations: { title: "DDL with the event triggers", run: async () => (await import("./migrations.ts")).migrations() },
 };
@@ -107,6 +109,8 @@ images cached) and the given parts, by default all:
   scale         readiness probe of Kafka with 20,000 partitions, and the number of nodes for 600 pods; needs no cluster
   migrations    CPU time of a temporary table, and of create, alter and drop, beside 200, 2,000 and 10,000 tables, compared
                 with the same session without event triggers, and each trigger's share; needs no cluster
+  kafka-jobs    Kafka's Jobs when they add or rotate a client beside 100 others, compared with beside none, and when they
+                create 500 topics; needs no cluster
   start         npm start with everything up
   memory        memory of the idle cluster's own processes (without those of pods)
   previews      CPU time of pulumi preview without changes, compared with a program of the same objects and none of our

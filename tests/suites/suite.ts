@@ -27,7 +27,7 @@ export const policyTests = "policies";
 
 export const ofClients = [
   "components/layer/clients.ts",
-  "components/stores/kafka/statefulset/acls.sh",
+  "components/stores/kafka/statefulset/jobs",
   "components/stores/postgresql/reconcile",
   "components/stores/redis/logins",
   "components/stores/typesense/keys",

@@ -22,13 +22,13 @@ async function build() {
   await cp(join(root, "policies", "README.md"), join(dist, "policies", "README.md"));
   for (const role of ["deployer", "preview"]) await copy(join("docs", `${role}-role.yaml`));
   await writeManifest();
-  await writeWorkerProgram();
+  for (const store of ["search", "kafka/statefulset"]) await writeProgram(store);
 }
 
-/** The package has the search workers' program ready: it has no TypeScript sources to bundle. */
-async function writeWorkerProgram() {
-  const { bundle, programFile } = await import("../../dist/components/stores/search/program.js");
-  const folder = join("components", "stores", "search");
+/** The package has the programs of the search workers and of Kafka's Jobs ready: it has no TypeScript sources to bundle. */
+async function writeProgram(store) {
+  const { bundle, programFile } = await import(`../../dist/components/stores/${store}/program.js`);
+  const folder = join("components", "stores", store);
   await writeFile(join(dist, folder, programFile), bundle(join(root, folder)));
 }
 

@@ -1,7 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ClientOf } from "../../settings/clients.ts";
 import type { Settings } from "../../settings/index.ts";
+import { longestUserName } from "../../settings/kafka-implementations.ts";
 import { usesSearch } from "../../settings/search.ts";
+import { Refusal } from "../../contract/messages.ts";
 import { captureUser, searchUser } from "../../contract/names.ts";
 import type { KafkaStore } from "../../contract/stores.ts";
 import { CredentialSecret, type CredentialSecretArgs } from "../common/passwords/credential-secret.ts";
@@ -11,6 +13,16 @@ export const mechanism = "SCRAM-SHA-512";
 
 /** The user that all backend services share. */
 export const applicationUser = (): string => `nx.${pulumi.getStack()}`;
+
+/** @throws Refusal if the stack's name makes a user that Kubernetes cannot take on StatefulSets, or that has no valid Secret */
+export function checkApplicationUser(username: string): void {
+  const parts = userSecret(username).split(".");
+  if (username.length <= longestUserName && parts.every((part) => /^[a-z0-9](.*[a-z0-9])?$/.test(part))) return;
+  throw new Refusal(
+    `Kafka's user ${username} cannot be part of Kubernetes' names: it may have ${longestUserName} characters, and each part between ` +
+      "dots must begin and end with a letter or digit. Use a stack with another name.",
+  );
+}
 
 /** Name of a user's Secret. Replaces characters that are invalid in Kubernetes names: stack names may contain them. */
 export const userSecret = (username: string): string =>

@@ -10,11 +10,6 @@ ConfigMap nx-broker/nx-kafka (not in production):
       required nx.local-production
       required nx.debezium
     logins.awk: components/stores/kafka/statefulset/logins.awk 66000e0bdcaf
-    offsets-topic.properties: |
-      cleanup.policy=compact
-      delete.retention.ms=86400000
-      segment.bytes=2097152
-    offsets-topic.sh: components/stores/kafka/statefulset/offsets-topic.sh 8b65c1cbf0f3
     protocol.awk: components/stores/kafka/statefulset/protocol.awk 43ab83afd912
     quorum.sh: components/stores/kafka/statefulset/quorum.sh 766b8199cc18
     replication.sh: components/stores/kafka/statefulset/replication.sh 482280cb47ef
@@ -65,11 +60,9 @@ ConfigMap nx-broker/nx-kafka (not in production):
       auto.create.topics.enable=false
     stop.sh: components/stores/kafka/statefulset/stop.sh 9bdeda93e174
     tool.sh: components/stores/kafka/statefulset/tool.sh 2fd6a6ecb52f
-    topics.sh: components/stores/kafka/statefulset/topics.sh 32f26584bb20
     unread-hours: |
       24
     unread.awk: components/stores/kafka/statefulset/unread.awk 31ae86cb0473
-    users.sh: components/stores/kafka/statefulset/users.sh 8b71cf219ce7
   kind: ConfigMap
   metadata:
     labels:
@@ -77,6 +70,19 @@ ConfigMap nx-broker/nx-kafka (not in production):
       app.kubernetes.io/name: kafka
       app.kubernetes.io/part-of: bana-data-layer
     name: nx-kafka
+    namespace: nx-broker
+ConfigMap nx-broker/nx-kafka-jobs (not in production):
+  apiVersion: v1
+  binaryData:
+    jobs.js.br: <the bundle>
+  data:
+    start.mjs: components/stores/kafka/statefulset/start.mjs 22e728fa1cfb
+  kind: ConfigMap
+  metadata:
+    labels:
+      app.kubernetes.io/managed-by: pulumi
+      app.kubernetes.io/part-of: bana-data-layer
+    name: nx-kafka-jobs
     namespace: nx-broker
 ConfigMap nx-broker/nx-kafka-metrics (in production only): null
 Job nx-broker/nx-kafka-scram-init (not in production):
@@ -95,7 +101,7 @@ Job nx-broker/nx-kafka-scram-init (not in production):
     template:
       metadata:
         annotations:
-          checksum/script: fb7a968a67b2aab854a3f9b0db95097ff236570cf15ba307f26d9b1c1f754812
+          checksum/program: 8b83cc40666b6e4295bca32b3945c4bf35a5272cf69712d5fbc53e0c5f5baa7f
           checksum/user-nx.debezium: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
           checksum/user-nx.local-production: 6d3a1ebe30fcba0edc447aedb613ff13150378ff732f82dd2ad63a3a6103adcb
         labels:
@@ -106,22 +112,17 @@ Job nx-broker/nx-kafka-scram-init (not in production):
         automountServiceAccountToken: false
         containers:
           - command:
-              - sh
-              - /scripts/users.sh
+              - node
+              - /program/start.mjs
+              - users
             env:
-              - name: KAFKA_JVM_PERFORMANCE_OPTS
-                value: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
               - name: CREDENTIALS
                 value: /credentials
-              - name: OFFSETS_TOPIC
-                value: nx-debezium-offsets
               - name: BOOTSTRAP
                 value: nx-kafka-0.nx-kafka-headless.nx-broker.svc.cluster.local:29092,nx-kafka-1.nx-kafka-headless.nx-broker.svc.cluster.local:29092,nx-kafka-2.nx-kafka-headless.nx-broker.svc.cluster.local:29092
-              - name: KAFKA_HOME
-                value: /opt/kafka
-              - name: PRIVATE
-                value: /private
-            image: local.bana/maven-kafka:4.1.1
+              - name: SCRIPTS
+                value: /scripts
+            image: local.bana/npm-node:26
             name: users
             resources:
               limits:
@@ -129,7 +130,7 @@ Job nx-broker/nx-kafka-scram-init (not in production):
                 memory: 512Mi
               requests:
                 cpu: 100m
-                memory: 256Mi
+                memory: 128Mi
             securityContext:
               allowPrivilegeEscalation: false
               capabilities:
@@ -138,13 +139,12 @@ Job nx-broker/nx-kafka-scram-init (not in production):
               readOnlyRootFilesystem: true
             terminationMessagePolicy: FallbackToLogsOnError
             volumeMounts:
+              - mountPath: /program
+                name: program
+                readOnly: true
               - mountPath: /scripts
                 name: scripts
                 readOnly: true
-              - mountPath: /private
-                name: private
-              - mountPath: /tmp
-                name: tmp
               - mountPath: /credentials
                 name: credentials
                 readOnly: true
@@ -165,15 +165,11 @@ Job nx-broker/nx-kafka-scram-init (not in production):
         terminationGracePeriodSeconds: 5
         volumes:
           - configMap:
+              name: nx-kafka-jobs
+            name: program
+          - configMap:
               name: nx-kafka
             name: scripts
-          - emptyDir:
-              medium: Memory
-              sizeLimit: 8Mi
-            name: private
-          - emptyDir:
-              sizeLimit: 64Mi
-            name: tmp
           - name: credentials
             secret:
               defaultMode: 288

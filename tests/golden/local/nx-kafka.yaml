@@ -12,8 +12,8 @@ Job nx-broker/nx-kafka-scram-init:
   spec.template.metadata.annotations.checksum/user-nx.local:
     other: 8c2c4750dcd04f3ccab3528f309bcc555785e729766aa557a41a78a75985b332
   spec.template.spec.containers[users].image:
-    staging: apache/kafka:4.1.1
-    other: local.bana/maven-kafka:4.1.1
+    staging: node:26-alpine
+    other: local.bana/npm-node:26
   spec.template.spec.nodeSelector:
     staging:
       node.kubernetes.io/pool: default

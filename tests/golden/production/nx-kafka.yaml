@@ -1,4 +1,5 @@
 ConfigMap nx-broker/nx-kafka (in staging only): null
+ConfigMap nx-broker/nx-kafka-jobs (in staging only): null
 ConfigMap nx-broker/nx-kafka-metrics (not in staging):
   apiVersion: v1
   data:

@@ -100,8 +100,6 @@ ConfigMap nx-broker/nx-kafka:
       allow.everyone.if.no.acl.found=true
       authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
       super.users=User:ANONYMOUS
-  data.acls.sh:
-    other: components/stores/kafka/statefulset/acls.sh 9f4021620a86
   data.client-acls:
     other: |
       reports	PREFIXED	TOPIC	nx_seller_core.sale.	DESCRIBE
@@ -232,7 +230,8 @@ Job nx-broker/nx-kafka-acls (not in staging):
     template:
       metadata:
         annotations:
-          checksum/files: b5fb1702464dbb0053104bed980112d54a188a66b69117dff711f9091b69505c
+          checksum/files: 4ad9fa6e7b76c7bf598b94981d9f0bea40bded6ca0e883c3a8d8a62fad8bba9f
+          checksum/program: 8b83cc40666b6e4295bca32b3945c4bf35a5272cf69712d5fbc53e0c5f5baa7f
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: kafka-init
@@ -241,18 +240,15 @@ Job nx-broker/nx-kafka-acls (not in staging):
         automountServiceAccountToken: false
         containers:
           - command:
-              - sh
-              - /scripts/acls.sh
+              - node
+              - /program/start.mjs
+              - acls
             env:
-              - name: KAFKA_JVM_PERFORMANCE_OPTS
-                value: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
               - name: BOOTSTRAP
                 value: nx-kafka-0.nx-kafka-headless.nx-broker.svc.cluster.local:29092,nx-kafka-1.nx-kafka-headless.nx-broker.svc.cluster.local:29092,nx-kafka-2.nx-kafka-headless.nx-broker.svc.cluster.local:29092
-              - name: KAFKA_HOME
-                value: /opt/kafka
-              - name: PRIVATE
-                value: /private
-            image: apache/kafka:4.1.1
+              - name: SCRIPTS
+                value: /scripts
+            image: node:26-alpine
             name: acls
             resources:
               limits:
@@ -260,7 +256,7 @@ Job nx-broker/nx-kafka-acls (not in staging):
                 memory: 512Mi
               requests:
                 cpu: 100m
-                memory: 256Mi
+                memory: 128Mi
             securityContext:
               allowPrivilegeEscalation: false
               capabilities:
@@ -269,13 +265,12 @@ Job nx-broker/nx-kafka-acls (not in staging):
               readOnlyRootFilesystem: true
             terminationMessagePolicy: FallbackToLogsOnError
             volumeMounts:
+              - mountPath: /program
+                name: program
+                readOnly: true
               - mountPath: /scripts
                 name: scripts
                 readOnly: true
-              - mountPath: /private
-                name: private
-              - mountPath: /tmp
-                name: tmp
         dnsConfig:
           options:
             - name: ndots
@@ -295,15 +290,11 @@ Job nx-broker/nx-kafka-acls (not in staging):
         terminationGracePeriodSeconds: 5
         volumes:
           - configMap:
+              name: nx-kafka-jobs
+            name: program
+          - configMap:
               name: nx-kafka
             name: scripts
-          - emptyDir:
-              medium: Memory
-              sizeLimit: 8Mi
-            name: private
-          - emptyDir:
-              sizeLimit: 64Mi
-            name: tmp
 Job nx-broker/nx-kafka-scram-init:
   spec.template.metadata.annotations.checksum/user-nx.search-worker:
     other: 8f46b9135433df520a1a54be52926353352a444d33c7b8ebc03b51c538a9df45

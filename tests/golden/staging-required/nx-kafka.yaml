@@ -26,14 +26,10 @@ Job nx-broker/nx-kafka-acls:
   spec.template.spec.containers[acls].env[BOOTSTRAP].value:
     staging-offered: nx-kafka-0.nx-kafka-headless.nx-broker.svc.cluster.local:29092,nx-kafka-1.nx-kafka-headless.nx-broker.svc.cluster.local:29092,nx-kafka-2.nx-kafka-headless.nx-broker.svc.cluster.local:29092
     other: nx-kafka-0.nx-kafka-headless.nx-broker.svc.cluster.local:29094,nx-kafka-1.nx-kafka-headless.nx-broker.svc.cluster.local:29094,nx-kafka-2.nx-kafka-headless.nx-broker.svc.cluster.local:29094
-  spec.template.spec.containers[acls].env[CLIENT_CONFIG]:
+  spec.template.spec.containers[acls].env[TLS_CA]:
     other:
-      name: CLIENT_CONFIG
-      value: /scripts/tools.properties
-  spec.template.spec.containers[acls].env[TOOLS_PORT]:
-    other:
-      name: TOOLS_PORT
-      value: "29094"
+      name: TLS_CA
+      value: /tls/ca.crt
   spec.template.spec.containers[acls].volumeMounts[tls]:
     other:
       mountPath: /tls
@@ -48,14 +44,10 @@ Job nx-broker/nx-kafka-scram-init:
   spec.template.spec.containers[users].env[BOOTSTRAP].value:
     staging-offered: nx-kafka-0.nx-kafka-headless.nx-broker.svc.cluster.local:29092,nx-kafka-1.nx-kafka-headless.nx-broker.svc.cluster.local:29092,nx-kafka-2.nx-kafka-headless.nx-broker.svc.cluster.local:29092
     other: nx-kafka-0.nx-kafka-headless.nx-broker.svc.cluster.local:29094,nx-kafka-1.nx-kafka-headless.nx-broker.svc.cluster.local:29094,nx-kafka-2.nx-kafka-headless.nx-broker.svc.cluster.local:29094
-  spec.template.spec.containers[users].env[CLIENT_CONFIG]:
+  spec.template.spec.containers[users].env[TLS_CA]:
     other:
-      name: CLIENT_CONFIG
-      value: /scripts/tools.properties
-  spec.template.spec.containers[users].env[TOOLS_PORT]:
-    other:
-      name: TOOLS_PORT
-      value: "29094"
+      name: TLS_CA
+      value: /tls/ca.crt
   spec.template.spec.containers[users].volumeMounts[tls]:
     other:
       mountPath: /tls

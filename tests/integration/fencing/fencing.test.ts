@@ -1,7 +1,6 @@
 /** Handovers of Debezium's task between real workers with `debezium.fencing`. The tests of a version build on each other. */
 import { afterAll, afterEach, beforeAll, describe, expect, jest, test } from "@jest/globals";
 import { offsetsTopic } from "../../../components/contract/topics.ts";
-import { offsetsTopicFiles } from "../../../components/stores/kafka/statefulset/pods.ts";
 import { debezium, specifiedDebezium } from "../../../tools/local/images/debezium.ts";
 import { eventually } from "../../support/eventually.ts";
 import { patience, Pipeline, type Reader } from "./pipeline.ts";
@@ -31,7 +30,7 @@ describe.each([
 
   test("workers that fence continue from the offset of a worker that did not, in a topic that Kafka compacts sooner", async () => {
     const configureTopic = async () => {
-      const result = await pipeline.brokers.script("offsets-topic.sh", offsetsTopicFiles(), offsetsTopic.name);
+      const result = await pipeline.brokers.job("users");
       expect(result).toMatchObject({ code: 0 });
     };
     const [first] = pipeline.workers;

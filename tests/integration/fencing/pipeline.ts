@@ -62,7 +62,7 @@ export class Pipeline {
       "unrestricted-users": "other\n",
       "client-acls": aclLines(captureUser, captureAcls(prefix, connector)),
     };
-    expect(await this.brokers.script("acls.sh", acls)).toMatchObject({ code: 0 });
+    expect(await this.brokers.job("acls", acls)).toMatchObject({ code: 0 });
     await this.database.start();
     this.database.prepareCapture("public", undefined, `DEBEZIUM_VERSION=${debeziumVersion(this.#image.reference)}`);
     this.#superuser = await this.database.connect("postgres");

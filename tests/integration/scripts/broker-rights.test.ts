@@ -71,7 +71,7 @@ test(
       code: 1,
       output: expect.stringContaining("every login may use all topics"),
     });
-    expect(await brokers.script("acls.sh", declared)).toEqual({ code: 0, output: expect.any(String) });
+    expect(await brokers.job("acls", declared)).toEqual({ code: 0, output: expect.any(String) });
     await goOn();
     for (const { stop, topic, count } of writers) {
       expect((await stop()).output.match(/.*(send_error|uthoriz).*/g)).toBeNull();
@@ -99,8 +99,8 @@ test.each([
 });
 
 test("the Job changes nothing the second time, and takes away what is no longer declared", async () => {
-  expect(await brokers.script("acls.sh", declared)).toEqual({ code: 0, output: "" });
-  expect(await brokers.script("acls.sh", filesFor({ read: ["reports."] }))).toMatchObject({ code: 0 });
+  expect(await brokers.job("acls", declared)).toEqual({ code: 0, output: "" });
+  expect(await brokers.job("acls", filesFor({ read: ["reports."] }))).toMatchObject({ code: 0 });
   expect(await as("reports", "topics --list")).toBe("reports.daily\nreports.weekly\n");
   expect(await as("reports", write("reports.daily"))).toContain("AuthorizationException");
 });

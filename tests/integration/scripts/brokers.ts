@@ -1,14 +1,21 @@
-import { expect } from "@jest/globals";
-import { readdirSync } from "node:fs";
+import { deepEqual, match } from "node:assert/strict";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { commonProperties } from "../../../components/stores/kafka/statefulset/pods.ts";
+import { jobsProgram, programFile } from "../../../components/stores/kafka/statefulset/program.ts";
 import { readFiles, type Files } from "../../../components/kubernetes/objects/config-files.ts";
 import type { KafkaSettings } from "../../../components/settings/index.ts";
+import { attempt } from "../../support/command.ts";
 import { eventually } from "../../support/eventually.ts";
 import type { Container, Started } from "./container.ts";
 
 const folder = path.resolve(import.meta.dirname, "../../../components/stores/kafka/statefulset");
-const scripts = readFiles(folder, readdirSync(folder));
+const scripts = readFiles(
+  folder,
+  readdirSync(folder).filter((name) => name !== "jobs"),
+);
+let program: Buffer | undefined;
 const clusterId = "testtesttesttesttest0A";
 const nodes = [0, 1, 2];
 const listeners = ["INTERNAL", "CLIENT", "CONTROLLER"] as const;
@@ -18,6 +25,7 @@ export class Brokers {
   readonly pod: Container;
   readonly #port: number;
   readonly #running: Started[] = [];
+  #logins: Files = {};
 
   /** @param port the first of nine */
   constructor(pod: Container, port: number) {
@@ -36,8 +44,33 @@ export class Brokers {
   }
 
   async declare(logins: readonly string[]): Promise<void> {
-    this.pod.mount("credentials", Object.fromEntries(logins.map((login) => [login, login])));
-    expect(await this.script("users.sh")).toMatchObject({ code: 0 });
+    this.#logins = Object.fromEntries(logins.map((login) => [login, login]));
+    const { code, output } = await this.job("users");
+    if (code !== 0) throw new Error(output);
+  }
+
+  /**
+   * Runs one of the Jobs with this machine's Node.
+   *
+   * @param files those of its ConfigMaps
+   * @param passwords by user. @default those that were declared last
+   */
+  async job(name: string, files: Files = {}, passwords = this.#logins, env: Files = {}) {
+    const [mounted, credentials] = [
+      mkdtempSync(path.join(tmpdir(), "bana-job-")),
+      mkdtempSync(path.join(tmpdir(), "bana-job-")),
+    ];
+    program ??= jobsProgram().compressed;
+    const contents = { ...readFiles(folder, ["start.mjs"]), [programFile]: program, ...files };
+    for (const [file, content] of Object.entries(contents)) writeFileSync(path.join(mounted, file), content);
+    for (const [user, password] of Object.entries(passwords)) writeFileSync(path.join(credentials, user), password);
+    const BOOTSTRAP = this.addresses("INTERNAL").join();
+    const { code, stdout, stderr } = await attempt(process.execPath, [path.join(mounted, "start.mjs"), name], {
+      env: { BOOTSTRAP, SCRIPTS: mounted, TOPICS: mounted, CREDENTIALS: credentials, ...env },
+      timeout: 600,
+    });
+    for (const each of [mounted, credentials]) rmSync(each, { recursive: true });
+    return { code, output: stdout + stderr };
   }
 
   /** Restarts one at a time, each when the others are in sync. */
@@ -45,9 +78,7 @@ export class Brokers {
     for (const node of nodes.toReversed()) {
       await this.#running[node]?.stop();
       await this.startNode(node, settings);
-      await eventually(async () => expect(await this.script("check.sh")).toEqual({ code: 0, output: "" }), {
-        timeout: 180,
-      });
+      await eventually(async () => deepEqual(await this.script("check.sh"), { code: 0, output: "" }), { timeout: 180 });
     }
   }
 
@@ -76,7 +107,7 @@ listener.security.protocol.map=INTERNAL:PLAINTEXT,CLIENT:PLAINTEXT,CONTROLLER:PL
   script(name: string, files: Files = {}, ...args: readonly string[]) {
     this.pod.mount("job", { ...scripts, "unread-hours": "24\n", logins: "", ...files });
     return this.pod.run([name === "check.sh" ? "bash" : "sh", `/tmp/job/${name}`, ...args], {
-      ...{ SCRIPTS: "/tmp/job", CREDENTIALS: "/tmp/credentials", PRIVATE: "/tmp", KAFKA_HOME: "/opt/kafka" },
+      ...{ SCRIPTS: "/tmp/job", KAFKA_HOME: "/opt/kafka" },
       ...{ POD_NAME: "nx-kafka-0", MIN_IN_SYNC: "2", INTERNAL_PORT: String(this.#port) },
       BOOTSTRAP: this.addresses("INTERNAL").join(),
     });
@@ -109,6 +140,6 @@ listener.security.protocol.map=INTERNAL:PLAINTEXT,CLIENT:PLAINTEXT,CONTROLLER:PL
       ...{ KAFKA_HEAP_OPTS: "-Xmx384m", EXTRA_ARGS: "-name kafkaServer", LOG_DIR: "/tmp" },
     });
     this.#running[node] = broker;
-    await eventually(() => expect(broker.output()).toContain("Kafka Server started"), { timeout: 240 });
+    await eventually(() => match(broker.output(), /Kafka Server started/), { timeout: 240 });
   }
 }

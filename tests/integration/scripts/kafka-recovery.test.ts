@@ -3,7 +3,6 @@ import { afterAll, beforeAll, expect, test } from "@jest/globals";
 import "../../support/search/kafka-library.ts";
 import { Producer, ProduceAcks } from "@platformatic/kafka";
 import { offsetsTopic } from "../../../components/contract/topics.ts";
-import { offsetsTopicFiles } from "../../../components/stores/kafka/statefulset/pods.ts";
 import { kafka } from "../../../tools/local/images/kafka.ts";
 import { eventually } from "../../support/eventually.ts";
 import { blocksOf } from "../../support/page.ts";
@@ -63,7 +62,7 @@ test(
       await tool(
         `topics --create --topic ${topic} --replica-assignment ${replicas} --config ${hasty.join(" --config ")}`,
       );
-    await succeeds(brokers.script("offsets-topic.sh", offsetsTopicFiles(), offsetsTopic.name));
+    await succeeds(brokers.job("users"));
     expect(await tool(`topics --describe --topic ${offsetsTopic.name}`)).toContain("delete.retention.ms=86400000");
 
     const messages = (value: string, time: number) =>

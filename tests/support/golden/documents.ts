@@ -43,7 +43,10 @@ function readable(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (secretSignature in value) return { secret: readable((value as { value?: unknown }).value) };
   const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-  return Object.fromEntries(entries.map(([key, item]) => [key, readable(item)]));
+  // A bundled program has hundreds of kilobytes that nobody can review.
+  return Object.fromEntries(
+    entries.map(([key, item]) => [key, key.endsWith(".js.br") ? "<the bundle>" : readable(item)]),
+  );
 }
 
 /** @throws Error if two resources of a component have the same kind, namespace and name */

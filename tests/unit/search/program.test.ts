@@ -1,6 +1,6 @@
 import { describe, expect, test } from "@jest/globals";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { InvalidSettings, readSettings } from "../../../components/settings/index.ts";
@@ -110,12 +110,12 @@ describe("a preview", () => {
   });
 });
 
-test("`npm ci --omit=dev` installs what a preview bundles the workers' program with", () => {
+test("`npm ci --omit=dev` installs what a preview bundles the programs of the workers and of Kafka's Jobs with", () => {
   const root = path.resolve(import.meta.dirname, "../../..");
   const read = (...names: readonly string[]) => readFileSync(path.join(root, ...names), "utf8");
-  const imported = readdirSync(path.join(root, "components/stores/search"), { recursive: true, encoding: "utf8" })
-    .filter((file) => file.endsWith(".ts"))
-    .flatMap((file) => read("components/stores/search", file).match(/(?<= from ")(?!node:|\.|@pulumi)[^"]+/g) ?? []);
+  const imported = globSync("components/stores/{search/**/*,kafka/statefulset/jobs/*,common/bundle}.ts", {
+    cwd: root,
+  }).flatMap((file) => read(file).match(/(?<= from ")(?!node:|\.|@pulumi)[^"]+/g) ?? []);
   const { dependencies } = JSON.parse(read("package.json")) as { dependencies: object };
   expect(imported).toContain("esbuild");
   expect(imported.filter((name) => !(name in dependencies))).toEqual([]);
@@ -196,9 +196,13 @@ describe("stack production with a collection", () => {
 });
 
 // The script imports the compiled file, so neither the compiler nor a search for unused exports sees that it needs these.
-test("the script that packs the package finds what it imports from program.ts", async () => {
-  const script = readFileSync(path.resolve(import.meta.dirname, "../../../tools/package/prepare.mjs"), "utf8");
-  const [, names = "none"] = /const \{ (.+) \} = await import\(".*search\/program\.js"\)/.exec(script) ?? [];
-  const exported = Object.keys(await import("../../../components/stores/search/program.ts"));
-  expect(exported).toEqual(expect.arrayContaining(names.split(", ")));
-});
+test.each(["search", "kafka/statefulset"])(
+  "the script that packs the package finds what it imports from %s",
+  async (store) => {
+    const script = readFileSync(path.resolve(import.meta.dirname, "../../../tools/package/prepare.mjs"), "utf8");
+    const [, names = "none"] = /const \{ (.+) \} = await import\(`.*\/program\.js`\)/.exec(script) ?? [];
+    expect(script).toContain(`"${store}"`);
+    const exported = Object.keys((await import(`../../../components/stores/${store}/program.ts`)) as object);
+    expect(exported).toEqual(expect.arrayContaining(names.split(", ")));
+  },
+);

@@ -24,7 +24,7 @@ export const aclLines = (user: string, acls: readonly Acl[]): string =>
     )
     .join("");
 
-/** The files that acls.sh reads. */
+/** The files that jobs/acls.ts reads. */
 export const aclFiles = (
   logins: readonly string[],
   clients: readonly ClientOf<"kafka">[],

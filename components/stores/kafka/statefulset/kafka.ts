@@ -1,3 +1,4 @@
+import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { tablePrefixes } from "../../../settings/table-topics.ts";
@@ -7,13 +8,21 @@ import { connectionTo, credentialFor, type Connection } from "../../../contract/
 import type { KafkaStore, SharedVariables } from "../../../contract/stores.ts";
 import { checksum, readFiles } from "../../../kubernetes/objects/config-files.ts";
 import { initJob } from "../../../kubernetes/objects/init-job.ts";
-import { configMap, opaqueSecret } from "../../../kubernetes/objects/objects.ts";
+import { configMap, metadataOf, opaqueSecret } from "../../../kubernetes/objects/objects.ts";
 import { service } from "../../../kubernetes/objects/service.ts";
 import { statefulSet } from "../../../kubernetes/objects/stateful-set.ts";
 import { observedObject, readyPods } from "../../../kubernetes/update/observed.ts";
 import { logVolumes, topicsWithSegments } from "../../../contract/retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
-import { applicationUser, clientUser, KafkaUser, mechanism, ownUsers, type KafkaUserArgs } from "../user.ts";
+import {
+  applicationUser,
+  checkApplicationUser,
+  clientUser,
+  KafkaUser,
+  mechanism,
+  ownUsers,
+  type KafkaUserArgs,
+} from "../user.ts";
 import type { StoreContext } from "../../common/context.ts";
 import { aclFiles } from "./acls.ts";
 import { kafka } from "./endpoint.ts";
@@ -25,7 +34,7 @@ import {
   clusterCheck,
   commonProperties,
   jaas,
-  offsetsTopicFiles,
+  programFiles,
   refuseTopicChanges,
   topicFiles,
   topicsJob,
@@ -34,15 +43,14 @@ import {
   usersPod,
   type KafkaPodArgs,
 } from "./pods.ts";
+import { jobsProgram, programFile } from "./program.ts";
 import { hosts, kafkaTransport } from "./transport.ts";
 
 /** A change restarts the brokers. */
 const brokerFiles = ["init.sh", "quorum.sh", "replication.sh", "stop.sh", "log4j2.yaml"] as const;
-/** What Jobs run, and what `npm run status` asks. */
+/** What `npm run status` runs. */
 const otherFiles = [
   "tool.sh",
-  "users.sh",
-  "topics.sh",
   "check.sh",
   "request.sh",
   "protocol.awk",
@@ -50,8 +58,6 @@ const otherFiles = [
   "hanging.awk",
   "logins.awk",
 ] as const;
-
-const jobScripts = (name: string) => readFiles(import.meta.dirname, [name, "tool.sh"]);
 
 /** Kafka in KRaft mode. Clients log in with SCRAM and connect to each broker by its own name. */
 export class Kafka extends pulumi.ComponentResource implements KafkaStore {
@@ -92,18 +98,15 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
       "server.properties": commonProperties(settings),
     };
     const logins = this.#users.map(({ username }) => username);
+    checkApplicationUser(this.application.username);
     const required = [this.application.username, capture.username];
     const others = {
       ...readFiles(import.meta.dirname, otherFiles),
-      ...offsetsTopicFiles(),
       ...transport.files,
       "unread-hours": `${args.settings.monitoring.alerts.unreadHours}\n`,
       logins: logins.map((login) => `${required.includes(login) ? "required" : "optional"} ${login}\n`).join(""),
     };
-    const acls = settings.enforceClientRights && {
-      ...jobScripts("acls.sh"),
-      ...aclFiles(logins, clients, tablePrefixes(args.settings.debezium)),
-    };
+    const acls = settings.enforceClientRights && aclFiles(logins, clients, tablePrefixes(args.settings.debezium));
     // Every volume is marked with it when it is formatted. The keepers have the ID and the users of a layer that was taken over.
     const id = new random.RandomUuid(`${name}-cluster-id`, {}, { ...own, ignoreChanges: ["keepers"] });
     const clusterId = pulumi
@@ -145,13 +148,14 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
 
     // The users' Secrets have new passwords at once. An update that fails during the brokers' rollout would never start the Job.
     const before = this.#isRotation(args).apply((isRotation): pulumi.Resource => (isRotation ? config : brokers));
-    const tools = { settings, image, pool: pools.default, transport };
-    this.usersReady = this.#usersJob(tools, [config, before]);
+    const { program, digest } = this.#jobsProgram();
+    const job = { settings, image: args.image("node"), pool: pools.default, transport, checksums: { program: digest } };
+    this.usersReady = this.#usersJob(job, [config, program, before]);
     if (acls) {
-      const pod = aclsPod({ ...tools, checksums: { files: checksum(acls) } });
+      const pod = aclsPod({ ...job, checksums: { ...job.checksums, files: checksum(acls) } });
       this.usersReady = initJob(aclsJob, { namespace, pod }, { ...own, dependsOn: [config, brokers, this.usersReady] });
     }
-    if (Object.keys(settings.topics).length > 0) this.#topicsJob(tools, [config, brokers]);
+    if (Object.keys(settings.topics).length > 0) this.#topicsJob(job, [config, program, brokers]);
     if (exporters) {
       const exporter = { settings: exporters, image: args.image("kafkaExporter"), transport };
       // It ends if no broker answers.
@@ -188,26 +192,29 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     return pulumi.all(changes).apply((each) => each.includes(true));
   }
 
-  #usersJob(
-    tools: Omit<KafkaPodArgs, "checksums">,
-    dependsOn: readonly pulumi.Input<pulumi.Resource>[],
-  ): pulumi.Resource {
+  #jobsProgram() {
+    const { compressed, digest } = jobsProgram();
+    const data = readFiles(import.meta.dirname, ["start.mjs"]);
+    const metadata = metadataOf(programFiles, { namespace: kafka.namespace });
+    const binaryData = { [programFile]: compressed.toString("base64") };
+    const program = new k8s.core.v1.ConfigMap(programFiles, { metadata, data, binaryData }, { parent: this });
+    return { program, digest: checksum({ ...data, digest }) };
+  }
+
+  #usersJob(job: KafkaPodArgs, dependsOn: readonly pulumi.Input<pulumi.Resource>[]): pulumi.Resource {
     const own = { parent: this };
     const { namespace } = kafka;
     const byUser = Object.fromEntries(this.#users.map(({ username, password }) => [username, password]));
     const passwords = opaqueSecret(usersJob, { namespace }, byUser, own);
     const checksums = Object.fromEntries(this.#users.map(({ username, checksum }) => [`user-${username}`, checksum]));
-    const pod = usersPod({
-      ...tools,
-      checksums: { script: checksum({ ...jobScripts("users.sh"), ...offsetsTopicFiles() }), ...checksums },
-    });
+    const pod = usersPod({ ...job, checksums: { ...job.checksums, ...checksums } });
     return initJob(usersJob, { namespace, pod }, { ...own, dependsOn: [...dependsOn, passwords, ...this.#users] });
   }
 
-  #topicsJob(tools: Omit<KafkaPodArgs, "checksums">, dependsOn: readonly pulumi.Resource[]): void {
+  #topicsJob(job: KafkaPodArgs, dependsOn: readonly pulumi.Resource[]): void {
     const own = { parent: this };
     const { namespace } = kafka;
-    const data = topicFiles(topicsWithSegments(tools.settings));
+    const data = topicFiles(topicsWithSegments(job.settings));
     // The Job checks the actual topics too. This check compares the declarations, and fails before anything is changed.
     const guard = new pulumi.ResourceHook(
       "refuse-topic-changes",
@@ -217,10 +224,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
       { onDryRun: true },
     );
     const topics = configMap(topicsJob, { namespace }, data, { ...own, hooks: { beforeUpdate: [guard] } });
-    const pod = topicsPod({
-      ...tools,
-      checksums: { script: checksum(jobScripts("topics.sh")), topics: checksum(data) },
-    });
+    const pod = topicsPod({ ...job, checksums: { ...job.checksums, topics: checksum(data) } });
     initJob(topicsJob, { namespace, pod }, { ...own, dependsOn: [...dependsOn, topics] });
   }
 

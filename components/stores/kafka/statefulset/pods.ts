@@ -6,10 +6,10 @@ import { mebibytesOf } from "../../../settings/quantity.ts";
 import type { Connection } from "../../../contract/connection.ts";
 import { serviceHost } from "../../../contract/names.ts";
 import { fill, readFiles, type Files } from "../../../kubernetes/objects/config-files.ts";
-import { configFiles, inMemory, scratch, secretFiles } from "../../../kubernetes/objects/pod.ts";
+import { configFiles, scratch, secretFiles } from "../../../kubernetes/objects/pod.ts";
 import type { EnvironmentValue, JobPodArgs, PodArgs } from "../../../kubernetes/objects/pod.ts";
 import { brokerNumbers } from "../broker-numbers.ts";
-import { offsetsTopic } from "../../../contract/topics.ts";
+import { tlsFiles } from "../../../contract/tls.ts";
 import { asProperties } from "../../../contract/kafka-properties.ts";
 import type { StorePodArgs } from "../../common/pod.ts";
 import { authorizer } from "./acls.ts";
@@ -20,6 +20,8 @@ export const jaas = { secret: `${kafka.name}-jaas`, file: "kafka_server_jaas.con
 export const usersJob = `${kafka.name}-scram-init`;
 export const aclsJob = `${kafka.name}-acls`;
 export const topicsJob = `${kafka.name}-topics`;
+/** The ConfigMap with the program of these Jobs. */
+export const programFiles = `${kafka.name}-jobs`;
 
 /** UID and GID of `appuser` in the image. */
 export const uid = 1000;
@@ -29,7 +31,7 @@ const data = "/var/lib/kafka/data";
 const properties = "/config/server.properties";
 const credentials = "/credentials";
 const declaredTopics = "/topics";
-const privateFolder = "/private";
+const program = "/program";
 
 /** Any broker sees what is wrong with the cluster. */
 export const clusterCheck: Connection["check"] = {
@@ -48,13 +50,7 @@ export const commonProperties = (settings: KafkaSettings): string =>
     ...brokerNumbers(settings),
   }) + asProperties({ ...brokerConfig(settings.config), ...(settings.enforceClientRights && authorizer) });
 
-/** The files with which the users' Job configures the topic of Debezium's offsets. */
-export const offsetsTopicFiles = (): Files => ({
-  ...readFiles(import.meta.dirname, ["offsets-topic.sh"]),
-  "offsets-topic.properties": asProperties(offsetsTopic.config),
-});
-
-/** The declared topics in the files that topics.sh reads. */
+/** The declared topics in the files that jobs/topics.ts reads. */
 export function topicFiles(topics: KafkaSettings["topics"]): Files {
   const entries = Object.entries(topics).sort(([a], [b]) => (a < b ? -1 : 1));
   return {
@@ -188,15 +184,15 @@ export function brokerPod({ settings, image, pool, checksums, transport }: Kafka
   };
 }
 
-/** Resources of a Job that runs Kafka's command-line tools, one at a time. */
-const toolResources: ResourceSettings = {
-  requests: { cpu: "100m", memory: "256Mi" },
+const jobResources: ResourceSettings = {
+  requests: { cpu: "100m", memory: "128Mi" },
   limits: { cpu: "1", memory: "512Mi" },
 };
 
-function toolPod(
+/** The pod of a Job of jobs/main.ts, in Node's image. */
+function jobPod(
   { settings, image, pool, checksums, transport }: KafkaPodArgs,
-  script: string,
+  name: string,
   volumes: JobPodArgs["volumes"],
   mounts: JobPodArgs["container"]["mounts"],
   env: Readonly<Record<string, string>>,
@@ -207,45 +203,27 @@ function toolPod(
     pool,
     uid,
     gracePeriod: 5,
-    volumes: { scripts: configFiles(kafka.name), private: inMemory("8Mi"), tmp: scratch("64Mi"), ...volumes },
-    tls: transport.clientPod(),
+    volumes: { program: configFiles(programFiles), scripts: configFiles(kafka.name), ...volumes },
+    tls: transport.clientPod({ TLS_CA: tlsFiles.ca }),
     initContainers: [],
     container: {
-      name: script.replace(/\.sh$/, ""),
+      name,
       image,
-      command: ["sh", `${scripts}/${script}`],
-      env: {
-        ...shortLived,
-        ...env,
-        BOOTSTRAP: hosts(settings.brokers, transport.ports.internal).join(","),
-        KAFKA_HOME: kafkaHome,
-        PRIVATE: privateFolder,
-      },
-      mounts: { scripts, private: privateFolder, tmp: "/tmp", ...mounts },
-      resources: toolResources,
+      command: ["node", `${program}/start.mjs`, name],
+      env: { ...env, BOOTSTRAP: hosts(settings.brokers, transport.ports.internal).join(","), SCRIPTS: scripts },
+      mounts: { program, scripts, ...mounts },
+      resources: jobResources,
     },
   };
 }
 
 /** The pod of the Job that sets users' passwords. The Secret with the Job's name has one key per user. */
 export const usersPod = (args: KafkaPodArgs): JobPodArgs =>
-  toolPod(
-    args,
-    "users.sh",
-    { credentials: secretFiles(usersJob) },
-    { credentials },
-    { CREDENTIALS: credentials, OFFSETS_TOPIC: offsetsTopic.name },
-  );
+  jobPod(args, "users", { credentials: secretFiles(usersJob) }, { credentials }, { CREDENTIALS: credentials });
 
 /** The pod of the Job that applies the ACLs. */
-export const aclsPod = (args: KafkaPodArgs): JobPodArgs => toolPod(args, "acls.sh", {}, {}, {});
+export const aclsPod = (args: KafkaPodArgs): JobPodArgs => jobPod(args, "acls", {}, {}, {});
 
 /** The pod of the Job that creates and changes topics. */
 export const topicsPod = (args: KafkaPodArgs): JobPodArgs =>
-  toolPod(
-    args,
-    "topics.sh",
-    { topics: configFiles(topicsJob) },
-    { topics: declaredTopics },
-    { TOPICS: declaredTopics },
-  );
+  jobPod(args, "topics", { topics: configFiles(topicsJob) }, { topics: declaredTopics }, { TOPICS: declaredTopics });

@@ -27,9 +27,7 @@ const withoutCertificates = (components: Components): Components =>
     JSON.stringify(components)
       .replaceAll(/-----BEGIN ([A-Z ]+)-----[^-]+-----END \1-----\\n/g, "<$1>")
       .replaceAll(/("(?:checksum\/tls|expires)":)"[^"]+"/g, '$1"<of the certificates>"')
-      .replaceAll(/vector\(\d{10}\)/g, "vector(<end>)")
-      // The search workers' bundle has half a megabyte that nobody can review.
-      .replaceAll(/("worker\.js\.br":)"[^"]+"/g, '$1"<the bundle>"'),
+      .replaceAll(/vector\(\d{10}\)/g, "vector(<end>)"),
   ) as Components;
 
 export function testGolden(stack: Stack, mode: Mode): void {

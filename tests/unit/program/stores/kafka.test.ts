@@ -7,7 +7,7 @@ import {
   topicsPod,
   usersPod,
 } from "../../../../components/stores/kafka/statefulset/pods.ts";
-import { userSecret } from "../../../../components/stores/kafka/user.ts";
+import { checkApplicationUser, userSecret } from "../../../../components/stores/kafka/user.ts";
 import { restrictedJobPod, restrictedPod } from "../../../../components/kubernetes/objects/pod.ts";
 import { InvalidSettings, readSettings } from "../../../../components/settings/index.ts";
 import type { KafkaSettings } from "../../../../components/settings/index.ts";
@@ -112,6 +112,25 @@ describe("pods", () => {
 test("a user's Secret has a valid Kubernetes name for any stack name", () => {
   expect(userSecret("nx.staging")).toBe("nx-kafka-user-nx.staging");
   expect(userSecret("nx.My_Stack")).toBe("nx-kafka-user-nx.my-stack");
+});
+
+describe("a user's name that Kubernetes cannot take", () => {
+  const long = "a".repeat(59);
+
+  test("is refused on StatefulSets from 59 characters on, which Strimzi takes", () => {
+    expect(problemOf({ users: { [long]: {} } })).toContain("has more than 58 characters");
+    expect(problemOf({ users: { [long.slice(1)]: {} } })).toBe("");
+    expect(problemOf({ implementation: "strimzi", users: { [long]: {} } })).toBe("");
+  });
+
+  test.each(["a..b", "a.-b", "a-.b"])("is refused if it is %s", (name) => {
+    expect(problemOf({ users: { [name]: {} } })).toContain("which the name of its Secret cannot have");
+  });
+
+  test.each([long, "_dev", "dev_", "a..b"])("is refused if it comes from the stack %s", (stack) => {
+    expect(() => checkApplicationUser(`nx.${stack}`)).toThrow("Use a stack with another name");
+    expect(() => checkApplicationUser("nx.My_Stack.eu-1")).not.toThrow();
+  });
 });
 
 describe("topics", () => {

@@ -20,6 +20,7 @@ import { Namespaces, namespacesOf } from "./layer/namespaces.ts";
 import { EnforcementGate } from "./layer/network/enforcement-gate.ts";
 import { Network } from "./layer/network/network.ts";
 import { Operators } from "./layer/operators/operators.ts";
+import { markRotation, recordRotation } from "./layer/rotation.ts";
 import { Redis } from "./stores/redis/redis.ts";
 import { Search } from "./stores/search/search.ts";
 import { SharedConfig } from "./layer/shared-config.ts";
@@ -103,7 +104,7 @@ function declareFoundation(args: DataLayerArgs, api: ClusterApi, after: After) {
     new EnforcementGate("network-test", context, after(...base)),
     ...serverTrials(context, after(...base)),
   ];
-  const afterFoundation = after(...base, ...(tls ? [tls] : []), ...tests);
+  const afterFoundation = after(...base, ...(tls ? [tls] : []), ...tests, ...markRotation(settings, after(namespaces)));
   return { namespaces, tls, context, network, operators, afterFoundation };
 }
 
@@ -135,12 +136,20 @@ function declareAccess(args: DataLayerArgs, { foundation, servers, readers }: St
   const { namespaces, tls, context, afterFoundation } = foundation;
   const { stores, serversAtMode } = servers;
   const { debezium, search } = readers;
-  createClients({ ...context, ...stores, readers: [debezium, ...search], published, serversAtMode }, afterFoundation);
+  const clients = createClients(
+    { ...context, ...stores, readers: [debezium, ...search], published, serversAtMode },
+    afterFoundation,
+  );
   const exposed = [...Object.values(stores), debezium];
   const monitoring = monitoringInUse(settings.monitoring);
   if (monitoring)
     new Monitoring("monitoring", { settings, monitoring, tls, stores: [...exposed, ...search] }, after(namespaces));
-  new SharedConfig("shared-config", { stores, tls, serversAtMode }, after(namespaces));
+  const shared = new SharedConfig(
+    "shared-config",
+    { stores, tls, serversAtMode, logins: clients.shared },
+    after(namespaces),
+  );
+  recordRotation(settings, after(shared, ...clients.parts, ...Object.values(stores)));
   for (const store of exposed) exposeWithDomain(store, settings.cluster.domain);
   return exposed.flatMap((store) => store.connections);
 }

@@ -15,6 +15,13 @@ export interface Credential {
   readonly checksum: Output<string>;
 }
 
+/** @throws Error if none of the logins has this name */
+export function loginNamed<Login extends Pick<Credential, "username">>(logins: readonly Login[], name: string): Login {
+  const found = logins.find(({ username }) => username === name);
+  if (!found) throw new Error(`there is no login ${name}`);
+  return found;
+}
+
 /** A text as a part of a URI. Passwords of a layer that was taken over may have any characters. */
 export const inUri = (text: Output<string>): Output<string> => text.apply(encodeURIComponent);
 

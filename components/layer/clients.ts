@@ -2,17 +2,19 @@ import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { clientsOf, type ClientsSettings } from "../settings/clients.ts";
 import type { Settings } from "../settings/index.ts";
+import { publishedGeneration, publishedName, usesGenerations } from "../settings/rotation.ts";
 import type { ByStore } from "../settings/store-names.ts";
-import type { Credential } from "../contract/credential.ts";
+import { loginNamed, type Credential } from "../contract/credential.ts";
 import { commonLabels } from "../contract/names.ts";
 import { reconcilers, type ReconciledStore } from "../contract/reconcilers.ts";
 import type { KafkaStore, Store } from "../contract/stores.ts";
 import type { LiveLayer } from "../ownership/live-layer.ts";
-import { sessionAlias } from "../stores/postgresql/names.ts";
+import { sharedLogin } from "../stores/common/passwords/client-login.ts";
+import { roles, sessionAlias } from "../stores/postgresql/names.ts";
 import { declaredTimeouts } from "../stores/postgresql/parameters.ts";
 import { PostgresqlReconcile, type PostgresqlReconcileArgs } from "../stores/postgresql/reconcile/reconcile.ts";
 import { redisVariables, type Redis } from "../stores/redis/redis.ts";
-import { caVariable, merged, type PublishedTls } from "./shared-config.ts";
+import { caVariable, merged, type PublishedLogins, type PublishedTls } from "./shared-config.ts";
 import { TypesenseKeys, type TypesenseKeysArgs } from "../stores/typesense/keys/keys.ts";
 
 const secretOf = (client: string) => `nx-client-${client}`;
@@ -33,7 +35,10 @@ export function storesToReconcile(settings: Settings, running: readonly Reconcil
   const inDatabase = postgresql.extensions.length + Object.keys(declaredTimeouts(postgresql)).length > 0;
   return reconciledStores.filter(
     (store) =>
-      running.includes(store) || clientsOf(clients, store).length > 0 || (store === "postgresql" && inDatabase),
+      running.includes(store) ||
+      usesGenerations(settings) ||
+      clientsOf(clients, store).length > 0 ||
+      (store === "postgresql" && inDatabase),
   );
 }
 
@@ -46,21 +51,42 @@ export async function findPublished(cluster: Pick<LiveLayer, "read">, clients: C
   return (await Promise.all(found)).flat();
 }
 
-/** The clients' logins in the stores that do not make them themselves, and the clients' Secrets. */
+/** Declares the logins in the stores that do not make them themselves, and the clients' Secrets. */
 export function createClients(
   layer: PostgresqlReconcileArgs &
     PublishedTls &
     TypesenseKeysArgs & { kafka: KafkaStore; redis: Redis; published: readonly string[] },
   opts: pulumi.ComponentResourceOptions,
-): void {
+): { readonly shared: PublishedLogins | undefined; readonly parts: pulumi.Resource[] } {
   const { reconciled, settings, published } = layer;
   const logins = {
     postgresql: reconciled.includes("postgresql") && new PostgresqlReconcile(layer, opts),
     redis: layer.redis,
     typesense: reconciled.includes("typesense") && new TypesenseKeys(layer, opts),
   };
-  if (Object.keys(settings.clients).length > 0)
+  const secrets =
+    Object.keys(settings.clients).length > 0 &&
     new ClientSecrets("clients", { settings, layer, logins, published }, opts);
+  return {
+    shared: usesGenerations(settings) ? sharedLogins(settings, layer.kafka, logins) : undefined,
+    parts: [...Object.values(logins), secrets].filter((part) => part !== false),
+  };
+}
+
+/** The shared login of the generation that applications get. */
+function sharedLogins(settings: Settings, kafka: KafkaStore, logins: ClientSecretsArgs["logins"]): PublishedLogins {
+  const stores = Object.values(logins).filter((store) => store !== false);
+  const ready = [kafka.usersReady, ...stores.flatMap((store) => store.loginsReady ?? store)];
+  if (publishedGeneration(settings) === 1) return { ready, variables: {} };
+  const login = (store: ReconciledStore, name: string) =>
+    loginNamed(logins[store] ? logins[store].logins : [], publishedName(settings, name));
+  const variables = merged<pulumi.Input<string>>([
+    loginVariables.postgresql(login("postgresql", roles.app)),
+    redisVariables({ PASSWORD: login("redis", sharedLogin).password }),
+    loginVariables.kafka(kafka.user(publishedName(settings, kafka.application.username))),
+    loginVariables.typesense(login("typesense", sharedLogin)),
+  ]);
+  return { ready, variables };
 }
 
 interface Logins extends pulumi.Resource {
@@ -81,7 +107,7 @@ interface ClientSecretsArgs {
 type Variables = Readonly<Record<string, pulumi.Input<string>>>;
 
 /** The variables of a login in each store. They replace those of the shared login. */
-const loginVariables: ByStore<(login: Credential) => Variables> = {
+const loginVariables: ByStore<(login: Pick<Credential, "username" | "password">) => Variables> = {
   postgresql: ({ username, password }) => ({
     APP_ENV_POSTGRES_USERNAME: username,
     APP_ENV_POSTGRES_PASSWORD: password,
@@ -100,7 +126,7 @@ const ownDatabase = (name: string, { postgresql }: Settings): Variables => ({
 /**
  * The Secret `nx-client-NAME` in each client's namespace, with all variables of its stores. A new one waits until its logins work. Later
  * passwords go to it and to the stores at the same time: after a failure Pulumi starts no further step, so whichever waited would keep
- * the old ones.
+ * the old ones. With generations it always waits, because the credentials that it has go on working until then.
  */
 class ClientSecrets extends pulumi.ComponentResource {
   constructor(
@@ -110,17 +136,21 @@ class ClientSecrets extends pulumi.ComponentResource {
   ) {
     super("bana:data:ClientSecrets", name, {}, opts);
     for (const [client, { namespace, kafka, postgresql }] of Object.entries(settings.clients)) {
+      const loginName = publishedName(settings, client);
       const used = [
         ...reconciledStores.flatMap((store) => {
           const ready = logins[store];
-          const login = ready && ready.logins.find(({ username }) => username === client);
+          const login = ready && ready.logins.find(({ username }) => username === loginName);
           return login ? [{ store, login, ready: ready.loginsReady ?? ready }] : [];
         }),
-        ...(kafka ? [{ store: "kafka" as const, login: layer.kafka.user(client), ready: layer.kafka.usersReady }] : []),
+        ...(kafka
+          ? [{ store: "kafka" as const, login: layer.kafka.user(loginName), ready: layer.kafka.usersReady }]
+          : []),
       ];
       const variables = used.map(({ store, login }) => ({
         ...layer[store].sharedVariables.plain,
-        ...loginVariables[store](login),
+        // In Redis, one user has the passwords of all generations.
+        ...loginVariables[store](store === "redis" ? { username: client, password: login.password } : login),
         ...(store === "postgresql" && postgresql?.database !== undefined && ownDatabase(postgresql.database, settings)),
       }));
       const metadata = { name: secretOf(client), namespace, labels: commonLabels };
@@ -131,7 +161,7 @@ class ClientSecrets extends pulumi.ComponentResource {
           parent: this,
           dependsOn: [
             ...layer.serversAtMode,
-            ...(published.includes(client) ? [] : used.flatMap(({ ready }) => ready)),
+            ...(published.includes(client) && !usesGenerations(settings) ? [] : used.flatMap(({ ready }) => ready)),
           ],
         },
       );

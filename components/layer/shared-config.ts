@@ -10,6 +10,14 @@ export interface PublishedTls {
   readonly serversAtMode: readonly pulumi.Resource[];
 }
 
+/** The shared login in a layer with generations. */
+export interface PublishedLogins {
+  /** They replace the variables of generation 1. */
+  readonly variables: Readonly<Record<string, pulumi.Input<string>>>;
+  /** Created when all stores accept them. */
+  readonly ready: readonly pulumi.Resource[];
+}
+
 export const caVariable = (tls: PublishedTls["tls"]): Record<string, pulumi.Input<string>> =>
   tls ? { APP_ENV_TLS_CA: tls.ca } : {};
 
@@ -17,7 +25,12 @@ export const caVariable = (tls: PublishedTls["tls"]): Record<string, pulumi.Inpu
 export class SharedConfig extends pulumi.ComponentResource {
   constructor(
     name: string,
-    { stores, tls, serversAtMode }: PublishedTls & { readonly stores: ByStore<Store> },
+    {
+      stores,
+      tls,
+      serversAtMode,
+      logins,
+    }: PublishedTls & { readonly stores: ByStore<Store>; readonly logins?: PublishedLogins | undefined },
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super("bana:data:SharedConfig", name, {}, opts);
@@ -25,8 +38,13 @@ export class SharedConfig extends pulumi.ComponentResource {
     const place = { namespace: "nx-backend" } as const;
     const variables = Object.values(stores).map(({ sharedVariables }) => sharedVariables);
     const data = merged([caVariable(tls), ...variables.map(({ plain }) => plain)]);
-    configMap("shared-config", place, data, { ...own, dependsOn: [...serversAtMode] });
-    opaqueSecret("nx-shared-secret", place, merged(variables.map(({ secret }) => secret)), own);
+    // A pod that starts between the two changes would get a name and a password of different generations. So the Secret changes first,
+    // and has the names too.
+    const names = Object.entries(logins?.variables ?? {}).filter(([key]) => key in data);
+    const secrets = { ...merged(variables.map(({ secret }) => secret)), ...logins?.variables };
+    const secret = opaqueSecret("nx-shared-secret", place, secrets, { ...own, dependsOn: [...(logins?.ready ?? [])] });
+    const dependsOn = [...serversAtMode, ...(logins ? [secret] : [])];
+    configMap("shared-config", place, { ...data, ...Object.fromEntries(names) }, { ...own, dependsOn });
     this.registerOutputs();
   }
 }

@@ -26,7 +26,7 @@ const ownUser = `(${captureUser}|${searchUser})`.replaceAll(".", "\\.");
 const variables: ByStore<readonly [resource: RegExp, variable: string]> = {
   postgresql: [/^nx-postgresql-app-secret-/, "APP_ENV_POSTGRES_PASSWORD"],
   redis: [/^nx-redis-password$/, "APP_ENV_CACHE_REDIS_PASSWORD"],
-  kafka: [new RegExp(`^nx-kafka-user-(?!${ownUser}-password$)nx\\.`), "APP_ENV_KAFKA_SASL_PASSWORD"],
+  kafka: [new RegExp(`^nx-kafka-user-(?!(${ownUser}|nx\\..+\\.[ab])-password$)nx\\.`), "APP_ENV_KAFKA_SASL_PASSWORD"],
   typesense: [/^nx-typesense-secret-password$/, "APP_ENV_TYPESENSE_API_KEY"],
 };
 

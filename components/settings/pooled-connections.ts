@@ -2,6 +2,7 @@ import type * as z from "zod";
 import { clientsOf, databasesOf, schemaClientsOf, type ClientsSettings } from "./clients.ts";
 import { poolerConnections, type PgBouncerSettings } from "./pgbouncer.ts";
 import type { PostgresqlSettings } from "./postgresql.ts";
+import { usesGenerations, type RotationSections } from "./rotation.ts";
 import { searchConnections, usesSearch, type SearchSettings } from "./search.ts";
 
 /**
@@ -14,19 +15,32 @@ const usualConnections = 10;
 /** One for each pod of CloudNativePG's watchdog. */
 const watchdogConnections = 2;
 
-interface Sections {
+interface Sections extends RotationSections {
   readonly postgresql: PostgresqlSettings;
   readonly pgbouncer: PgBouncerSettings;
   readonly search: SearchSettings;
   readonly clients: ClientsSettings;
 }
 
+/**
+ * The poolers' settings in force. Each login of an application has a pool of its own, so with generations the limit of the database is
+ * lowered to what one login for each application can open. The logins then share those connections.
+ */
+export function poolerSettings(sections: Sections): PgBouncerSettings {
+  const { pgbouncer, clients } = sections;
+  if (!usesGenerations(sections)) return pgbouncer;
+  const pools = (1 + schemaClientsOf(clients).length) * (pgbouncer.defaultPoolSize + pgbouncer.reservePoolSize);
+  return { ...pgbouncer, maxDatabaseConnections: Math.min(pools, pgbouncer.maxDatabaseConnections) };
+}
+
 /** What a pooler's pod can open to a client's own database. CloudNativePG's poolers have the same pool sizes for all databases. */
-function connectionsPerDatabase({ postgresql, pgbouncer }: Sections): number {
+function connectionsPerDatabase(sections: Sections): number {
   const { defaultPoolSize, reservePoolSize, maxDatabaseConnections, otherDatabasesPoolSize, sessionPoolSize } =
-    pgbouncer;
-  const usualPool = Math.min(defaultPoolSize + reservePoolSize, maxDatabaseConnections);
-  return sessionPoolSize + (postgresql.implementation === "cloudnative-pg" ? usualPool : otherDatabasesPoolSize);
+    poolerSettings(sections);
+  if (sections.postgresql.implementation !== "cloudnative-pg") return sessionPoolSize + otherDatabasesPoolSize;
+  // Clients of the application's database raise the limit of every database, which leaves room for the pools of a second login.
+  const logins = usesGenerations(sections) && schemaClientsOf(sections.clients).length > 0 ? 2 : 1;
+  return logins * sessionPoolSize + Math.min(logins * (defaultPoolSize + reservePoolSize), maxDatabaseConnections);
 }
 
 /** How many connections the primary must allow, and why. */

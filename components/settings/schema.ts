@@ -18,6 +18,7 @@ import { poolersFitServer } from "./pooled-connections.ts";
 import { pgbouncer } from "./pgbouncer.ts";
 import { postgresql } from "./postgresql.ts";
 import { redis } from "./redis.ts";
+import { laterLoginsAreFree, rotation } from "./rotation.ts";
 import { search, searchFitsCapture } from "./search.ts";
 import { tls, tlsCannotBeBypassed } from "./tls.ts";
 import { typesense } from "./typesense.ts";
@@ -41,6 +42,7 @@ export const settingsSchema = z
     debezium: debezium.describe("Change data capture with Debezium").prefault({}),
     search: search.describe("Typesense collections that are kept in sync with the database").prefault({}),
     clients: clients.describe("Services with logins and rights of their own: see docs/logins.md").default({}),
+    rotation: rotation.describe("Rotation of the applications' passwords without failed requests").prefault({}),
     tls: tls.describe("Encryption in transit: see docs/tls.md").prefault({}),
     monitoring: monitoring.describe("Metrics, alerts and dashboards").prefault({}),
   })
@@ -51,6 +53,7 @@ export const settingsSchema = z
   .superRefine(kafkaFitsImplementation)
   .superRefine(searchFitsCapture)
   .superRefine(clientsFitStores)
+  .superRefine(laterLoginsAreFree)
   .superRefine(rightsSpareTables)
   .superRefine(rightsCannotBeBypassed)
   .superRefine(tlsCannotBeBypassed)

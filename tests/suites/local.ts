@@ -1,5 +1,5 @@
-import { forHostService } from "./settings.ts";
-import { ofClients, ofParameters, ofTls, policyTests, type Suite } from "./suite.ts";
+import { forGenerations, forHostService } from "./settings.ts";
+import { ofClients, ofParameters, ofRotation, ofTls, policyTests, type Suite } from "./suite.ts";
 
 export const localSuites: readonly Suite[] = [
   {
@@ -126,6 +126,14 @@ export const localSuites: readonly Suite[] = [
     stack: "local",
     files: ["client-rights", "server-parameters"],
     covers: [...ofClients, ...ofParameters],
+  },
+  {
+    name: "local-rotation",
+    minutes: 11,
+    stack: "local",
+    settings: forGenerations,
+    files: ["generations"],
+    covers: ofRotation,
   },
   {
     name: "local-services",

@@ -1,5 +1,5 @@
-import { fewerReplicas, fewOtherPods, forLedger, forSteadyClients, forWriters } from "./settings.ts";
-import { ofClients, ofParameters, ofTls, type Suite } from "./suite.ts";
+import { fewerReplicas, fewOtherPods, forGenerations, forLedger, forSteadyClients, forWriters } from "./settings.ts";
+import { ofClients, ofParameters, ofRotation, ofTls, type Suite } from "./suite.ts";
 
 const production = (...files: readonly string[]) => files.map((file) => `production/${file}`);
 
@@ -171,6 +171,14 @@ export const productionSuites: readonly Suite[] = [
       "components/stores/common/object-store",
       "tools/launcher/backups",
     ],
+  },
+  {
+    name: "production-rotation",
+    minutes: 14,
+    stack: "local-production",
+    settings: { ...fewerReplicas, ...forGenerations, "debezium.workers": 1 },
+    files: production("generations"),
+    covers: ofRotation,
   },
   {
     name: "production-tls",

@@ -64,3 +64,14 @@ export const fewOtherPods: SettingValues = {
 
 /** For tests that restart every store several times. Each store still replicates, with fewer pods to wait for. */
 export const fewerReplicas: SettingValues = { "redis.replicasPerMaster": 1, "redis.minReplicasToWrite": 0 };
+
+/** The client and the topic of tests/e2e/support/generations.ts. */
+export const forGenerations: SettingValues = {
+  ...forSteadyClients,
+  "clients.reports.postgresql.write[0]": "sale",
+  "clients.reports.redis.prefixes[0]": "rotated:",
+  "clients.reports.kafka.write[0]": "nx.steady",
+  "clients.reports.typesense.write[0]": "rotated",
+  // The client's pools then fit the servers' connections.
+  "pgbouncer.maxDatabaseConnections": 25,
+};

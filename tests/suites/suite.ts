@@ -34,6 +34,13 @@ export const ofClients = [
   "docs/logins.md",
   "docs/examples/own-policies.yaml",
 ];
+export const ofRotation = [
+  ...ofClients,
+  "components/layer/rotation.ts",
+  "components/layer/shared-config.ts",
+  "components/settings/rotation.ts",
+  "tools/launcher/status/rotation.ts",
+];
 export const ofTls = [
   "components/layer/tls",
   "components/stores/redis/bus-switch.ts",

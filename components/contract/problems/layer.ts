@@ -27,6 +27,10 @@ export const layerProblems = {
     headline: "A login is refused",
     link: "docs/on-call.md#a-login-is-refused",
   },
+  "rotation-unfinished": {
+    headline: "The applications' former credentials still work",
+    link: "docs/on-call.md#a-rotation-is-unfinished",
+  },
   "pods-not-ready": {
     headline: "Pods of the data layer are not ready",
     link: "docs/on-call.md#first-look",

@@ -1,7 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ClientOf } from "../../settings/clients.ts";
 import type { Settings } from "../../settings/index.ts";
-import { longestUserName } from "../../settings/kafka-implementations.ts";
+import { allLogins, type LoginVersion } from "../../settings/rotation.ts";
 import { usesSearch } from "../../settings/search.ts";
 import { Refusal } from "../../contract/messages.ts";
 import { captureUser, searchUser } from "../../contract/names.ts";
@@ -15,11 +14,11 @@ export const mechanism = "SCRAM-SHA-512";
 export const applicationUser = (): string => `nx.${pulumi.getStack()}`;
 
 /** @throws Refusal if the stack's name makes a user that Kubernetes cannot take on StatefulSets, or that has no valid Secret */
-export function checkApplicationUser(username: string): void {
+export function checkApplicationUser(username: string, longest: number): void {
   const parts = userSecret(username).split(".");
-  if (username.length <= longestUserName && parts.every((part) => /^[a-z0-9](.*[a-z0-9])?$/.test(part))) return;
+  if (username.length <= longest && parts.every((part) => /^[a-z0-9](.*[a-z0-9])?$/.test(part))) return;
   throw new Refusal(
-    `Kafka's user ${username} cannot be part of Kubernetes' names: it may have ${longestUserName} characters, and each part between ` +
+    `Kafka's user ${username} cannot be part of Kubernetes' names: it may have ${longest} characters, and each part between ` +
       "dots must begin and end with a letter or digit. Use a stack with another name.",
   );
 }
@@ -36,12 +35,13 @@ export const loginModule = (username: string, password: string): string => {
 
 export type KafkaUserArgs = Omit<CredentialSecretArgs, "keys">;
 
-/** The user of one of the setting `clients`. Its Secret is beside the brokers; the client gets a copy. */
-export const clientUser = ({ name, passwordVersion }: ClientOf<"kafka">): KafkaUserArgs => ({
-  username: name,
-  namespace: "nx-broker",
-  passwordVersion,
-});
+/** The users of an application in all generations, the first one first. Their Secrets are beside the brokers; the application gets a copy. */
+export const usersOf = (settings: Settings, first: LoginVersion): KafkaUserArgs[] =>
+  allLogins(settings, first).map(({ name, passwordVersion }) => ({
+    username: name,
+    namespace: "nx-broker",
+    passwordVersion,
+  }));
 
 /** The users of Debezium, and of those who only read its events. */
 export function ownUsers(settings: Settings): { capture: KafkaUserArgs; readers: KafkaUserArgs[] } {

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
 import { clientsOf } from "../../settings/clients.ts";
+import { firstLogin, firstVersion, laterLogins, usesGenerations, type LoginVersion } from "../../settings/rotation.ts";
 import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
 import { inUri, type Credential } from "../../contract/credential.ts";
 import type { RedisStore, SharedVariables } from "../../contract/stores.ts";
@@ -9,14 +10,14 @@ import { initJob } from "../../kubernetes/objects/init-job.ts";
 import { configMap, opaqueSecret } from "../../kubernetes/objects/objects.ts";
 import { service } from "../../kubernetes/objects/service.ts";
 import { statefulSet } from "../../kubernetes/objects/stateful-set.ts";
-import { ClientLogin } from "../common/passwords/client-login.ts";
+import { ClientLogin, sharedLogin } from "../common/passwords/client-login.ts";
 import { generatedPassword } from "../common/passwords/generated-password.ts";
 import { backupDestination, type BackupContext } from "../common/context.ts";
 import { RedisBackups } from "./backup/redis-backups.ts";
 import { stepId, switchingBus } from "./bus-switch.ts";
 import { podCount, redis } from "./endpoint.ts";
 import { MetricsLogin, metricsPermissions, redisExporters } from "./exporter.ts";
-import { clientPermissions, loginsFile, loginsJob } from "./logins/logins.ts";
+import { allPermissions, clientPermissions, keepingPasswords, loginsFile, loginsJob } from "./logins/logins.ts";
 import { clusterCheck, declaration, durability, initName, jobPod, nodeAddresses, nodePod } from "./pods.ts";
 import { redisTransport } from "./transport.ts";
 
@@ -55,14 +56,29 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
     const port = transport.ports.redis;
     this.nodes = nodeAddresses(settings, port);
 
-    const password = generatedPassword(redis.name, settings.passwordVersion, own);
+    const { passwordVersion } = settings;
+    const password = generatedPassword(redis.name, firstVersion(args.settings, passwordVersion), own);
+    this.credential = {
+      username: "default",
+      namespace,
+      secretName: redis.secret,
+      password: password.value,
+      checksum: password.checksum,
+    };
     const metrics = exporter && new MetricsLogin(exporter, own);
+    const loginOf = (login: LoginVersion) => new ClientLogin({ store: "redis", namespace }, login, own);
+    const laterOf = (first: LoginVersion) => laterLogins(args.settings, first).map(loginOf);
     const clients = clientsOf(args.settings.clients, "redis").map((client) => ({
-      credential: new ClientLogin({ store: "redis", namespace }, client, own),
+      credential: loginOf(firstLogin(args.settings, client)),
+      later: laterOf(client),
       permissions: clientPermissions(client.rights.prefixes),
     }));
-    this.logins = clients.map(({ credential }) => credential);
-    const logins = [...(metrics ? [{ credential: metrics, permissions: metricsPermissions }] : []), ...clients];
+    const later = laterOf({ name: sharedLogin, passwordVersion });
+    this.logins = [...later, ...clients.flatMap((client) => [client.credential, ...client.later])];
+    const hasGenerations = usesGenerations(args.settings);
+    const shared = hasGenerations ? [{ credential: this.credential, later, permissions: allPermissions }] : [];
+    const applications = [...shared, ...clients];
+    const logins = [...(metrics ? [{ credential: metrics, permissions: metricsPermissions }] : []), ...applications];
     const login = {
       REDIS_PASSWORD: password.value,
       username: "default",
@@ -81,7 +97,13 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
       ...read("logins", "logins.sh"),
       ...read("node", "node.sh", "start.sh", "alive.sh", "ready.sh", "tend.sh", "stop.sh"),
     };
-    const jobScripts = { ...common, ...plan, ...read("job", "cluster-init.sh"), ...declaration(settings) };
+    const init = read("job", "cluster-init.sh")["cluster-init.sh"] ?? "";
+    const jobScripts = {
+      ...common,
+      ...plan,
+      "cluster-init.sh": hasGenerations ? keepingPasswords(init) : init,
+      ...declaration(settings),
+    };
     const others = {
       ...durability(settings),
       ...transport.files,
@@ -124,7 +146,7 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
     const formed = initJob(initName, { namespace, pod }, { ...own, dependsOn: [nodes] });
     if (args.reconciled.includes("redis")) {
       loginsJob(
-        { settings, image, pool: pools.default, logins: clients, transport },
+        { settings, image, pool: pools.default, logins: applications, transport },
         { ...own, dependsOn: [secret, formed] },
       );
     }
@@ -134,13 +156,6 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
       new RedisBackups(`${name}-backups`, { ...backups, settings, image, pool: pools.default, transport }, own);
     }
 
-    this.credential = {
-      username: "default",
-      namespace,
-      secretName: redis.secret,
-      password: password.value,
-      checksum: password.checksum,
-    };
     this.connections = [
       connectionTo({
         name: "redis",

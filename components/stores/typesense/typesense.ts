@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { amountOf } from "../../settings/quantity.ts";
+import { firstVersion } from "../../settings/rotation.ts";
 import { connectionTo, type Connection } from "../../contract/connection.ts";
 import type { SearchStore, SharedVariables } from "../../contract/stores.ts";
 import type { Transport } from "../../contract/tls.ts";
@@ -32,7 +33,8 @@ export class Typesense extends pulumi.ComponentResource implements SearchStore {
     const settings = args.settings.typesense;
     const image = args.image("typesense");
     const pool = args.pools.stateful;
-    const { replicas, passwordVersion } = settings;
+    const { replicas } = settings;
+    const passwordVersion = firstVersion(args.settings, settings.passwordVersion);
     const backedUp = settings.backup.enabled ? backupDestination(args) : undefined;
     const transport = typesenseTransport(tls);
     this.transport = transport;

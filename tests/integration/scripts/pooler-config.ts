@@ -7,7 +7,8 @@ import { poolerProblemFiles } from "../../../components/stores/postgresql/proble
 import { iniFile } from "../../../components/stores/postgresql/statefulset/pooler/pods.ts";
 import { postgresqlTransport } from "../../../components/stores/postgresql/transport.ts";
 import type { Settings } from "../../../components/settings/index.ts";
-import { rolePools } from "../../../components/settings/pooled-connections.ts";
+import { poolerSettings, rolePools } from "../../../components/settings/pooled-connections.ts";
+import { laterNames } from "../../../components/settings/rotation.ts";
 import type { Container, Started } from "./container.ts";
 import { application } from "./reconciled.ts";
 
@@ -15,7 +16,14 @@ const folder = path.resolve(import.meta.dirname, "../../../components/stores/pos
 const files = { ...readFiles(folder, readdirSync(folder)), ...poolerProblemFiles() };
 
 export const onStatefulSets = (settings: Settings): string =>
-  iniFile(files["pgbouncer.ini"] ?? "", settings.images.pgbouncer, settings.pgbouncer, undefined, rolePools(settings));
+  iniFile(
+    files["pgbouncer.ini"] ?? "",
+    settings.images.pgbouncer,
+    poolerSettings(settings),
+    undefined,
+    rolePools(settings),
+    laterNames(settings, application),
+  );
 
 /** As the operator writes it, but for the login with which it looks up roles. */
 export function onOperator(settings: Settings, poolMode: "transaction" | "session"): string {
@@ -25,7 +33,7 @@ export function onOperator(settings: Settings, poolMode: "transaction" | "sessio
     poolMode,
     image: settings.images.cloudNativePgPooler,
     transport: postgresqlTransport(undefined),
-    settings: settings.pgbouncer,
+    settings: poolerSettings(settings),
     rolePools: rolePools(settings),
   }).pgbouncer.parameters;
   return [

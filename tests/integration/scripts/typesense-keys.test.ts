@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { keyRights } from "../../../components/stores/typesense/keys/keys.ts";
+import { allRights, keyRights } from "../../../components/stores/typesense/keys/keys.ts";
 import { clientOf } from "../../../components/stores/search/worker/typesense.ts";
 import { eventually } from "../../support/eventually.ts";
 import { TypesenseNodes } from "./typesense-nodes.ts";
@@ -80,6 +80,31 @@ test("a pod that keeps running follows its Secret", async () => {
   );
   await eventually(() => search("next", "products"), { interval: 0.1 });
   await expect(search("reader", "products")).rejects.toMatchObject(forbidden);
+});
+
+test("the shared login's later keys do the admin key's work, and one goes on working while the other is revoked", async () => {
+  await declare({});
+  const mount = (a: string, b: string) =>
+    writeFileSync(
+      path.join(folder, "keys"),
+      JSON.stringify({ "nx.a": { ...allRights, value: a }, "nx.b": { ...allRights, value: b } }),
+    );
+  mount("second", "third");
+  await eventually(() => search("third", "products"), { interval: 0.1 });
+  const idOfThird = async () =>
+    (await admin.keys().retrieve()).keys.find(({ description }) => description?.includes("nx.b"))?.id;
+  const before = await idOfThird();
+  await as("second")
+    .collections()
+    .create({ name: "later", fields: [{ name: "title", type: "string" }] });
+  await as("second").aliases().upsert("latest", { collection_name: "later" });
+  const made = await as("second")
+    .keys()
+    .create({ description: "made", actions: ["documents:search"], collections: ["later"] });
+  mount("unused", "third");
+  await eventually(() => expect(search("second", "latest")).rejects.toMatchObject(forbidden), { interval: 0.1 });
+  await as("third").keys(made.id).delete();
+  expect(await idOfThird()).toBe(before);
 });
 
 test("changed rights keep the key's value, and a removed client loses its key", async () => {

@@ -179,7 +179,9 @@ export async function restore(layer: Layer): Promise<void> {
   }
   // An update without --exclude has prepared the empty database. The next update runs the Jobs that it misses.
   if (await resetDebezium(layer)) {
-    const jobs = ["init", "cdc-init", "search-init", "logins", "reconcile"].map((job) => `job/nx-postgresql-${job}`);
+    const jobs = ["init", "cdc-init", "search-init", "logins", "generations", "reconcile"].map(
+      (job) => `job/nx-postgresql-${job}`,
+    );
     await layer.kubectl(["delete", ...jobs, "--ignore-not-found"]);
     await layer.kubectl(["delete", "job/nx-debezium-init", "--ignore-not-found"], {}, registration.namespace);
   }

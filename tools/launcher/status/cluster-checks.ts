@@ -23,6 +23,7 @@ import { operatedObjectReports } from "./operated-objects.ts";
 import { type EndpointSlice, operatorReports, postgresqlClusters } from "./operator-reports.ts";
 import type { LostPods } from "./pods-on-lost-nodes.ts";
 import { check, failure, firstFew, joined, reported, row, unchecked, type Report } from "./report.ts";
+import { rotationReport } from "./rotation.ts";
 import { execIn, type PlacedCheck } from "./store-checks.ts";
 
 export const endpointSlice = { apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice" };
@@ -96,6 +97,7 @@ export function clusterChecks(
         pulumiHint(target, "config", "set", "--path", settingAt("cluster.acceptUnenforcedPolicies"), "true"),
       ),
     ),
+    check("logins", () => rotationReport(target, api)),
     check("events", () => capturedTables(api)),
     check("backups", async () => {
       const reports = (await readJobBackups(api)).flatMap((known) => jobReports(known, Date.now(), hint));

@@ -10,9 +10,12 @@ export class ClientLogin extends CredentialSecret {
     opts: pulumi.ComponentResourceOptions,
   ) {
     const secret = { username: name, namespace, passwordVersion, keys: () => ({}) };
-    super("bana:data:ClientLogin", `nx-${store}-client-${name}`, secret, opts);
+    super("bana:data:ClientLogin", `nx-${store}-client-${name.replaceAll("_", "-")}`, secret, opts);
   }
 }
+
+/** The name before `.a` and `.b` of the shared login's later passwords, in stores where it has no name. No client can have it. */
+export const sharedLogin = "nx";
 
 /** The checksums of a pod that must run again when one of these passwords changes. */
 export const checksumsOf = (logins: readonly ClientLogin[]): Record<string, pulumi.Output<string>> =>

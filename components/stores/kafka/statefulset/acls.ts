@@ -24,15 +24,27 @@ export const aclLines = (user: string, acls: readonly Acl[]): string =>
     )
     .join("");
 
-/** The files that jobs/acls.ts reads. */
-export const aclFiles = (
+/**
+ * The files that jobs/acls.ts reads.
+ *
+ * @param laterNames the further logins of a client. They get its rights, and so keep its consumer groups and transactional IDs
+ */
+export function aclFiles(
   logins: readonly string[],
   clients: readonly ClientOf<"kafka">[],
   tables: readonly string[],
-) => ({
-  "unrestricted-users": logins
-    .filter((login) => !clients.some(({ name }) => name === login))
-    .map((login) => `${login}\n`)
-    .join(""),
-  "client-acls": clients.map((client) => aclLines(client.name, clientAcls(client, tables))).join(""),
-});
+  laterNames: (client: string) => readonly string[] = () => [],
+) {
+  const restricted = new Map(
+    clients.flatMap((client) =>
+      [client.name, ...laterNames(client.name)].map((login) => [login, clientAcls(client, tables)] as const),
+    ),
+  );
+  return {
+    "unrestricted-users": logins
+      .filter((login) => !restricted.has(login))
+      .map((login) => `${login}\n`)
+      .join(""),
+    "client-acls": [...restricted].map(([login, acls]) => aclLines(login, acls)).join(""),
+  };
+}

@@ -4,6 +4,8 @@ import * as random from "@pulumi/random";
 import { tablePrefixes } from "../../../settings/table-topics.ts";
 import { clientsOf, enforcesKafkaRights } from "../../../settings/clients.ts";
 import { minInSyncReplicas } from "../../../settings/kafka.ts";
+import { laterNames, longestFirstName } from "../../../settings/rotation.ts";
+import { loginNamed } from "../../../contract/credential.ts";
 import { connectionTo, credentialFor, type Connection } from "../../../contract/connection.ts";
 import type { KafkaStore, SharedVariables } from "../../../contract/stores.ts";
 import { checksum, readFiles } from "../../../kubernetes/objects/config-files.ts";
@@ -17,10 +19,10 @@ import { sharedVariables } from "../shared-variables.ts";
 import {
   applicationUser,
   checkApplicationUser,
-  clientUser,
   KafkaUser,
   mechanism,
   ownUsers,
+  usersOf,
   type KafkaUserArgs,
 } from "../user.ts";
 import type { StoreContext } from "../../common/context.ts";
@@ -90,15 +92,17 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
     }));
     const { passwordVersion } = settings;
     const createUser = (user: KafkaUserArgs) => new KafkaUser(user, this, own);
-    this.application = createUser({ username: applicationUser(), namespace, passwordVersion });
-    this.#users = [this.application, ...[capture, ...readers, ...clients.map(clientUser), ...declared].map(createUser)];
+    const shared = usersOf(args.settings, { name: applicationUser(), passwordVersion });
+    const ofClients = clients.flatMap((client) => usersOf(args.settings, client));
+    this.#users = [...shared, capture, ...readers, ...ofClients, ...declared].map(createUser);
+    this.application = this.user(applicationUser());
 
     const ofBrokers = {
       ...readFiles(import.meta.dirname, brokerFiles),
       "server.properties": commonProperties(settings),
     };
     const logins = this.#users.map(({ username }) => username);
-    checkApplicationUser(this.application.username);
+    checkApplicationUser(this.application.username, longestFirstName(args.settings));
     const required = [this.application.username, capture.username];
     const others = {
       ...readFiles(import.meta.dirname, otherFiles),
@@ -106,7 +110,9 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
       "unread-hours": `${args.settings.monitoring.alerts.unreadHours}\n`,
       logins: logins.map((login) => `${required.includes(login) ? "required" : "optional"} ${login}\n`).join(""),
     };
-    const acls = settings.enforceClientRights && aclFiles(logins, clients, tablePrefixes(args.settings.debezium));
+    const acls =
+      settings.enforceClientRights &&
+      aclFiles(logins, clients, tablePrefixes(args.settings.debezium), (client) => laterNames(args.settings, client));
     // Every volume is marked with it when it is formatted. The keepers have the ID and the users of a layer that was taken over.
     const id = new random.RandomUuid(`${name}-cluster-id`, {}, { ...own, ignoreChanges: ["keepers"] });
     const clusterId = pulumi
@@ -229,9 +235,7 @@ export class Kafka extends pulumi.ComponentResource implements KafkaStore {
   }
 
   user(username: string): KafkaUser {
-    const found = this.#users.find((user) => user.username === username);
-    if (!found) throw new Error(`Kafka has no user ${username}`);
-    return found;
+    return loginNamed(this.#users, username);
   }
 }
 

@@ -4,6 +4,7 @@ import { tablePrefixes } from "../../../settings/table-topics.ts";
 import { clientsOf } from "../../../settings/clients.ts";
 import type { KafkaAccess, KafkaSettings } from "../../../settings/index.ts";
 import { connectionTo, credentialFor, type Connection } from "../../../contract/connection.ts";
+import { loginNamed } from "../../../contract/credential.ts";
 import { commonLabels, serviceHost } from "../../../contract/names.ts";
 import type { KafkaStore, SharedVariables } from "../../../contract/stores.ts";
 import { checksum, readFiles } from "../../../kubernetes/objects/config-files.ts";
@@ -11,7 +12,7 @@ import { configMap } from "../../../kubernetes/objects/objects.ts";
 import { keepsSize } from "../../../kubernetes/objects/volume-sizes.ts";
 import { logVolumes, topicsWithSegments } from "../../../contract/retention.ts";
 import { sharedVariables } from "../shared-variables.ts";
-import { applicationUser, clientUser, KafkaUser, mechanism, ownUsers, type KafkaUserArgs } from "../user.ts";
+import { applicationUser, KafkaUser, mechanism, ownUsers, usersOf, type KafkaUserArgs } from "../user.ts";
 import type { StoreContext } from "../../common/context.ts";
 import { transportOf } from "../../../contract/tls.ts";
 import type { Endpoint } from "../../../contract/endpoint.ts";
@@ -67,19 +68,19 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
     const createUser = ({ username, namespace, passwordVersion }: KafkaUserArgs) =>
       new KafkaUser({ username, namespace, passwordVersion }, this, own);
     const { passwordVersion } = settings;
-    this.application = createUser({ username: applicationUser(), namespace, passwordVersion });
+    const shared = usersOf(args.settings, { name: applicationUser(), passwordVersion }).map(createUser);
+    this.application = loginNamed(shared, applicationUser());
     const captureUser = createUser(users.capture);
     const readers = users.readers.map(createUser);
     const declared = Object.entries(settings.users).map(
       ([username, { passwordVersion, access }]) =>
         [createUser({ username, namespace: "nx-backend", passwordVersion }), access] as const,
     );
-    const clients = clientsOf(args.settings.clients, "kafka").map((client) => ({
-      user: createUser(clientUser(client)),
-      acls: clientAcls(client, tables),
-    }));
+    const clients = clientsOf(args.settings.clients, "kafka").flatMap((client) =>
+      usersOf(args.settings, client).map((user) => ({ user: createUser(user), acls: clientAcls(client, tables) })),
+    );
     this.#users = [
-      this.application,
+      ...shared,
       captureUser,
       ...readers,
       ...declared.map(([user]) => user),
@@ -102,7 +103,7 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
       {
         onError: this.#onError,
         users: [
-          { user: this.application, acls: acls() },
+          ...shared.map((user) => ({ user, acls: acls() })),
           { user: captureUser, acls: captureAcls(topicPrefix, args.captureWorker) },
           ...readers.map((user) => ({ user, acls: readerAcls(topicPrefix) })),
           ...declared.map(([user, access]) => ({ user, acls: acls(access) })),
@@ -244,8 +245,6 @@ export class StrimziKafka extends pulumi.ComponentResource implements KafkaStore
   }
 
   user(username: string): KafkaUser {
-    const found = this.#users.find((user) => user.username === username);
-    if (!found) throw new Error(`Kafka has no user ${username}`);
-    return found;
+    return loginNamed(this.#users, username);
   }
 }

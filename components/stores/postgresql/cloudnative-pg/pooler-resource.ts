@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { rolePools } from "../../../settings/pooled-connections.ts";
+import { poolerSettings, rolePools } from "../../../settings/pooled-connections.ts";
 import { disruptionBudget, metadataOf } from "../../../kubernetes/objects/objects.ts";
 import type { StoreContext } from "../../common/context.ts";
 import { formatsChecksum } from "../parameters.ts";
@@ -29,7 +29,7 @@ export function poolerResource(
     name,
     cluster,
     poolMode,
-    settings: settings.pgbouncer,
+    settings: poolerSettings(settings),
     rolePools: rolePools(settings),
     image: image("cloudNativePgPooler"),
     pool: pools.stateful,

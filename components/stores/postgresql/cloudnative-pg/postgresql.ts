@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { withRegistry } from "../../../settings/images.ts";
 import { backupStore } from "../../../settings/index.ts";
 import { clusterImage } from "../../../settings/postgresql-images.ts";
+import { firstVersion } from "../../../settings/rotation.ts";
 import type { Connection } from "../../../contract/connection.ts";
 import { serviceHost } from "../../../contract/names.ts";
 import type { PostgresqlStore, SharedVariables } from "../../../contract/stores.ts";
@@ -80,7 +81,8 @@ export class PostgresqlOnCloudNativePg extends pulumi.ComponentResource implemen
       );
     const version = settings.passwordVersion;
     this.superuser = secretOf(roles.superuser, this.primary, version.postgres, `${name}-superuser-secret`);
-    this.app = secretOf(roles.app, this.pooled, version.nx_seller_operator, `${name}-app-secret`);
+    const appVersion = firstVersion(args.settings, version.nx_seller_operator);
+    this.app = secretOf(roles.app, this.pooled, appVersion, `${name}-app-secret`);
     const secrets = { superuser: `${name}-superuser-verifier`, app: `${name}-app-verifier` };
     const verifiers = [
       verifierSecret(secrets.superuser, this.superuser, own),

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { clientsOf, databasesOf, schemaClientsOf, type ClientOf } from "../../../settings/clients.ts";
 import type { Settings } from "../../../settings/index.ts";
+import { firstLogin, usesGenerations } from "../../../settings/rotation.ts";
 import { usesSearch } from "../../../settings/search.ts";
 import { readerRoles } from "../../../contract/names.ts";
 import { reconcilers } from "../../../contract/reconcilers.ts";
@@ -15,6 +16,7 @@ import type { StoreContext } from "../../common/context.ts";
 import { sqlJob } from "../../common/sql-job.ts";
 import { observedObject, observedPrimary, readyPods } from "../../../kubernetes/update/observed.ts";
 import { postgresqlReconcile } from "./endpoint.ts";
+import { laterGenerations } from "./generations.ts";
 import { scramVerifier } from "./verifier.ts";
 
 const { name, namespace } = reconcilers.postgresql;
@@ -60,10 +62,10 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
     super("bana:data:PostgresqlReconcile", name, {}, opts);
     const own = { parent: this };
     const { settings, observed } = args;
-    this.logins = clientsOf(settings.clients, "postgresql").map(
-      (client) => new ClientLogin({ store: "postgresql", namespace }, client, own),
+    const first = clientsOf(settings.clients, "postgresql").map(
+      (client) => new ClientLogin({ store: "postgresql", namespace }, firstLogin(settings, client), own),
     );
-    const byRole = this.logins.map(({ username, password }) => [username, password.apply(scramVerifier)] as const);
+    const byRole = first.map(({ username, password }) => [username, password.apply(scramVerifier)] as const);
     const verifiers = pulumi.jsonStringify(Object.fromEntries(byRole));
     const secret = opaqueSecret(name, { namespace }, { verifiers }, own);
     const files = readFiles(import.meta.dirname, [
@@ -77,8 +79,8 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
       "extensions.sql",
       "timeouts.sql",
     ]);
-    const job = { endpoint: postgresqlReconcile, secrets: { clients: name }, checksums: checksumsOf(this.logins) };
-    const inputs = [secret, ...this.logins];
+    const job = { endpoint: postgresqlReconcile, secrets: { clients: name }, checksums: checksumsOf(first) };
+    const inputs = [secret, ...first];
     // New passwords need not wait for the rollout of a primary that runs, and has been reconciled before. They must wait for a move to
     // another server: the Job would let the clients into the former one again, which may have locked them out.
     const former = observedObject(observed, "Job", name);
@@ -92,7 +94,10 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
       files: { "logins.sql": files["logins.sql"], "databases.sql": files["databases.sql"] },
       env: { DECLARED: literal(JSON.stringify({ databases: wantedDatabases(settings) })) },
     };
-    this.loginsReady = this.logins.length > 0 ? [sqlJob("nx-postgresql-logins", args, logins, early)] : [];
+    const roles = first.length > 0 ? [sqlJob("nx-postgresql-logins", args, logins, early)] : [];
+    const later = usesGenerations(settings) ? laterGenerations(args, { ...own, dependsOn: roles }) : undefined;
+    this.logins = [...first, ...(later?.logins ?? [])];
+    this.loginsReady = [...roles, ...(later ? [later.ready] : [])];
     sqlJob(
       name,
       args,

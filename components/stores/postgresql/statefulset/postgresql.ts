@@ -2,7 +2,8 @@ import type * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
 import type { ServerName } from "../../../settings/index.ts";
-import { rolePools } from "../../../settings/pooled-connections.ts";
+import { poolerSettings, rolePools } from "../../../settings/pooled-connections.ts";
+import { firstVersion, laterNames, usesGenerations } from "../../../settings/rotation.ts";
 import type { Address } from "../../../contract/address.ts";
 import { connectionTo, credentialFor, type Connection } from "../../../contract/connection.ts";
 import type { PostgresqlStore, SharedVariables } from "../../../contract/stores.ts";
@@ -12,6 +13,7 @@ import { configMap } from "../../../kubernetes/objects/objects.ts";
 import type { PodArgs } from "../../../kubernetes/objects/pod.ts";
 import { service } from "../../../kubernetes/objects/service.ts";
 import { statefulSet, type StatefulSetArgs } from "../../../kubernetes/objects/stateful-set.ts";
+import { observedPrimary } from "../../../kubernetes/update/observed.ts";
 import { RoleSecret } from "../../common/passwords/role-secret.ts";
 import { database, roles } from "../names.ts";
 import { formatsChecksum, timezone } from "../parameters.ts";
@@ -71,6 +73,16 @@ export interface PostgresqlArgs extends StoreContext {
 }
 
 /**
+ * With generations, a new password of the application's role restarts no primary: adopt-passwords.sh applies it, and the update waits
+ * for a new pooler, which starts only once the primary accepts that password.
+ */
+function keptChecksum({ settings, observed }: StoreContext): Record<string, string> {
+  const key = loginChecksum(roles.app);
+  const running = observedPrimary(observed, settings)?.spec?.template?.metadata?.annotations?.[`checksum/${key}`];
+  return usesGenerations(settings) && running !== undefined ? { [key]: running } : {};
+}
+
+/**
  * A primary and a replica that streams from it through a physical slot; each is a StatefulSet with one pod. A setting
  * selects the primary. Services and network policies select pods by role, so the primary's Service never leads to the
  * standby.
@@ -110,7 +122,7 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
         own,
       );
     this.superuser = secretOf("superuser", this.primary, version.postgres);
-    this.app = secretOf("app", this.pooled, version.nx_seller_operator);
+    this.app = secretOf("app", this.pooled, firstVersion(args.settings, version.nx_seller_operator));
     const replication = secretOf("replication", this.primary, version.repl_user);
     const secrets = {
       superuser: this.superuser.secretName,
@@ -151,7 +163,7 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
     });
     const primaryInputs = inputs("primary", [this.superuser, this.app, replication]);
     this.primaryReady = this.#server(primaryServer, args, secrets, primaryPod, {
-      ...primaryInputs,
+      checksums: { ...primaryInputs.checksums, ...keptChecksum(args) },
       running: 1,
       guards,
       // Also stops a lost server before the promotion. Otherwise the servers' init containers wait for each other.
@@ -163,7 +175,8 @@ export class Postgresql extends pulumi.ComponentResource implements PostgresqlSt
     const pooler = new PgBouncer(
       pgbouncer.name,
       {
-        settings: args.settings.pgbouncer,
+        settings: poolerSettings(args.settings),
+        laterLogins: laterNames(args.settings, roles.app),
         rolePools: rolePools(args.settings),
         image: args.image("pgbouncer"),
         pool: args.pools.stateful,

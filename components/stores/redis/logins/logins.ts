@@ -9,10 +9,27 @@ import { sha256 } from "../../common/passwords/digest.ts";
 import { redis } from "../endpoint.ts";
 import { jobPod, nodeHosts, type NodePodArgs } from "../pods.ts";
 
-/** A user beside `default`, and what it may do, in the words of `ACL SETUSER`. */
+/** A user, and what it may do, in the words of `ACL SETUSER`. */
 export interface Login {
   readonly credential: Credential;
+  /** Its passwords of later generations. A user can have several, so its name never changes. @default none */
+  readonly later?: readonly Credential[];
   readonly permissions: string;
+}
+
+/** What `default` may do. It is among the logins only in a layer with generations. */
+export const allPermissions = "~* &* +@all";
+
+const passwordsOf = ({ credential, later = [] }: Login) => [credential, ...later];
+
+/**
+ * cluster-init.sh for a layer with generations. Its way to retire a former password of `default` would also remove those of the
+ * applications, so the logins do that instead.
+ */
+export function keepingPasswords(script: string): string {
+  const step = "until_none knows_another_password\n";
+  if (!script.includes(step)) throw new Error(`cluster-init.sh lacks the line ${step}`);
+  return script.replace(step, "");
 }
 
 const clientCommands = [
@@ -35,10 +52,11 @@ export const clientPermissions = (prefixes: readonly string[] = []): string =>
 /** The file that logins.sh reads, with digests in place of the passwords. */
 export const loginsFile = (logins: readonly Login[]): pulumi.Output<string> =>
   pulumi.concat(
-    ...logins.map(
-      ({ credential: { username, password }, permissions }) =>
-        pulumi.interpolate`${username} reset on #${password.apply(sha256)} ${permissions}\n`,
-    ),
+    ...logins.flatMap((login) => [
+      `${login.credential.username} reset on `,
+      ...passwordsOf(login).map(({ password }) => password.apply((text) => `#${sha256(text)} `)),
+      `${login.permissions}\n`,
+    ]),
   );
 
 export type LoginsJobArgs = Omit<NodePodArgs, "checksums"> & { readonly logins: readonly Login[] };
@@ -55,7 +73,7 @@ export function loginsJob(
   };
   const scripts = configMap(name, { namespace }, files, opts);
   const declared = pulumi
-    .all(logins.map(({ credential, permissions }) => pulumi.concat(credential.checksum, permissions)))
+    .all(logins.map((login) => pulumi.concat(...passwordsOf(login).map((each) => each.checksum), login.permissions)))
     .apply((each) => sha256(each.join()));
   const pod = jobPod({
     image,

@@ -1,6 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { clientsOf, type ClientOf } from "../../../settings/clients.ts";
+import { allLogins, laterLogins } from "../../../settings/rotation.ts";
 import { portName } from "../../../contract/endpoint.ts";
 import { reconcilers } from "../../../contract/reconcilers.ts";
 import type { SearchStore } from "../../../contract/stores.ts";
@@ -13,7 +14,7 @@ import {
   withFastEviction,
   type PodArgs,
 } from "../../../kubernetes/objects/pod.ts";
-import { checksumsOf, ClientLogin } from "../../common/passwords/client-login.ts";
+import { checksumsOf, ClientLogin, sharedLogin } from "../../common/passwords/client-login.ts";
 import { typesense, typesenseKeys } from "../endpoint.ts";
 import { key } from "../pods.ts";
 import type { StoreContext } from "../../common/context.ts";
@@ -33,6 +34,9 @@ export const keyRights = ({ search = [], write }: ClientOf<"typesense">["rights"
   write
     ? { actions: ["documents:*", "collections:get"], collections: write }
     : { actions: ["documents:search"], collections: search };
+
+/** Later generations of the shared login get created keys, because a node has only one admin key. */
+export const allRights = { actions: ["*"], collections: ["*"] };
 
 function keysPod({ image, pools, typesense: server }: TypesenseKeysArgs, checksums: PodArgs["checksums"]): PodArgs {
   const tcpCheck = { tcpSocket: { port: portName(typesenseKeys, "probes") } };
@@ -75,9 +79,16 @@ export class TypesenseKeys extends pulumi.ComponentResource {
   constructor(args: TypesenseKeysArgs, opts?: pulumi.ComponentResourceOptions) {
     super("bana:data:TypesenseKeys", name, {}, opts);
     const own = { parent: this };
-    const clients = clientsOf(args.settings.clients, "typesense").map((client) => ({
-      login: new ClientLogin({ store: "typesense", namespace }, client, own),
-      rights: keyRights(client.rights),
+    const { settings } = args;
+    const shared = { name: sharedLogin, passwordVersion: settings.typesense.passwordVersion, rights: allRights };
+    const clients = [
+      ...clientsOf(settings.clients, "typesense").flatMap((client) =>
+        allLogins(settings, { ...client, rights: keyRights(client.rights) }),
+      ),
+      ...laterLogins(settings, shared),
+    ].map(({ rights, ...login }) => ({
+      login: new ClientLogin({ store: "typesense", namespace }, login, own),
+      rights,
     }));
     this.logins = clients.map(({ login }) => login);
     const byClient = clients.map(

@@ -128,8 +128,8 @@ describe("a user's name that Kubernetes cannot take", () => {
   });
 
   test.each([long, "_dev", "dev_", "a..b"])("is refused if it comes from the stack %s", (stack) => {
-    expect(() => checkApplicationUser(`nx.${stack}`)).toThrow("Use a stack with another name");
-    expect(() => checkApplicationUser("nx.My_Stack.eu-1")).not.toThrow();
+    expect(() => checkApplicationUser(`nx.${stack}`, 58)).toThrow("Use a stack with another name");
+    expect(() => checkApplicationUser("nx.My_Stack.eu-1", 58)).not.toThrow();
   });
 });
 

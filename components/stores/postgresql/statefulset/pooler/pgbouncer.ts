@@ -20,6 +20,8 @@ export interface PgBouncerArgs {
   readonly settings: PgBouncerSettings;
   /** @default there are no clients */
   readonly rolePools?: RolePools | undefined;
+  /** The application's logins of later generations. */
+  readonly laterLogins: readonly string[];
   readonly image: string;
   readonly pool: NodePool;
   /** Roles that the pooler knows without asking the server. */
@@ -57,7 +59,8 @@ export class PgBouncer extends pulumi.ComponentResource {
       "stop.sh",
     ]);
     const tlsLines = Object.entries(transport.poolerParameters ?? {}).map(([name, value]) => `${name} = ${value}\n`);
-    const ini = iniFile(template, image, settings, metrics?.username, args.rolePools) + tlsLines.join("");
+    const ini =
+      iniFile(template, image, settings, metrics?.username, args.rolePools, args.laterLogins) + tlsLines.join("");
     const files = { ...scripts, ...poolerProblemFiles(), "pgbouncer.ini": ini };
     const config = configMap(pgbouncer.name, pgbouncer, files, own);
 

@@ -48,6 +48,7 @@ const sessionEntry = (name: string, size: number) =>
  * Renders pgbouncer.ini.
  * @param metricsUser who may read the pooler's statistics
  * @param rolePools with clients, those of all roles but the application
+ * @param laterLogins get the same limits as the application's role
  */
 export function iniFile(
   template: string,
@@ -55,11 +56,14 @@ export function iniFile(
   settings: PgBouncerSettings,
   metricsUser?: string,
   rolePools?: RolePools,
+  laterLogins: readonly string[] = [],
 ): string {
   const ofRole = rolePools ?? settings;
   const connections = poolerConnections(settings);
   const statistics =
     metricsUser === undefined ? "" : `\n; May read the statistics: SHOW.\nstats_users = ${metricsUser}\n`;
+  const pool = rolePools ? ownPool(settings, rolePools) : "";
+  const laterLimits = laterLogins.map((login) => `\n${login} = max_user_connections=${connections.application}${pool}`);
   const filled = fill(template, {
     database,
     sessionDatabase,
@@ -70,7 +74,7 @@ export function iniFile(
     userlist,
     applicationUser: roles.app,
     applicationConnections: connections.application,
-    applicationPool: rolePools ? ownPool(settings, rolePools) : "",
+    applicationPool: pool + laterLimits.join(""),
     superuser: roles.superuser,
     superuserConnections: connections.superuser,
     maxClientConnections: settings.maxClientConnections,

@@ -1,0 +1,3 @@
+import { describeGenerations } from "../support/generations.ts";
+
+describeGenerations();

@@ -1,0 +1,232 @@
+/** Two rotations with `rotation.generations` on either stack, beside applications that retry nothing. It needs `forGenerations`. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { eventually } from "../../support/eventually.ts";
+import { blocksOf } from "../../support/page.ts";
+import { ApplicationPod } from "./application-pod.ts";
+import { find, kubectl, list, type Pod } from "./kubernetes.ts";
+import { tryLaunch } from "./launcher.ts";
+import { killTree } from "./processes.ts";
+import { paste } from "./runbook.ts";
+import { configure, planned, pulumi, pulumiCommand } from "./stack.ts";
+
+const up = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
+const clients = ["postgresql", "redis", "redis login", "kafka", "idle kafka", "typesense"];
+const refusals = {
+  postgresql: /authentication failed/,
+  redis: /WRONGPASS/,
+  kafka: /authentication failed/i,
+  typesense: /^401/,
+};
+const patience = { timeout: 180 };
+
+interface Operation {
+  readonly client: string;
+  readonly error?: string;
+}
+
+interface EndpointSlice {
+  readonly ports: readonly { readonly port: number }[];
+  readonly endpoints: readonly {
+    readonly addresses: readonly string[];
+    readonly conditions: { readonly ready?: boolean };
+  }[];
+}
+
+/** "IP:PORT" of each ready pod behind these Services. */
+async function podsBehind(...services: readonly string[]): Promise<string[]> {
+  const selector = `--selector=kubernetes.io/service-name in (${services.join()})`;
+  const found = await kubectl(["get", "endpointslices", "--all-namespaces", selector, "--output=json"]);
+  return (JSON.parse(found) as { items: EndpointSlice[] }).items.flatMap(({ ports, endpoints }) =>
+    endpoints.flatMap(({ addresses, conditions }) => (conditions.ready ? `${addresses[0]}:${ports[0]?.port}` : [])),
+  );
+}
+
+/** A pod with the shared login and one with that of the client `reports`. They keep the credentials with which they start. */
+class Applications {
+  readonly #pods: readonly ApplicationPod[];
+  #running: { readonly operations: Operation[]; readonly ended: Promise<void> }[] = [];
+
+  constructor(name: string) {
+    this.#pods = [
+      new ApplicationPod(`shared-${name}`, "generations.mjs"),
+      new ApplicationPod(`reports-${name}`, "generations.mjs", {
+        namespace: "nx-backend",
+        secret: "nx-client-reports",
+      }),
+    ];
+  }
+
+  async start(): Promise<void> {
+    await Promise.all(this.#pods.map((pod) => pod.start()));
+  }
+
+  async remove(): Promise<void> {
+    await Promise.all(this.#pods.map((pod) => pod.remove()));
+  }
+
+  async prepare(): Promise<void> {
+    // A new pod's connections may open only after some seconds.
+    await eventually(async () => this.#pods[0]?.run(["prepare"], patience));
+  }
+
+  /** Starts a command in both pods, and forgets the operations of the previous one. */
+  begin(...args: readonly string[]): void {
+    this.#running = this.#pods.map((pod) => {
+      const operations: Operation[] = [];
+      const { ended } = pod.stream(args, { onLine: (line) => void operations.push(JSON.parse(line) as Operation) });
+      return { operations, ended };
+    });
+  }
+
+  /** Waits until the last `count` operations of each of these clients are new, and have succeeded or else have failed. */
+  async goOn(names = clients, { count = 1, fail = false } = {}): Promise<void> {
+    const since = this.#running.map(({ operations }) => operations.length);
+    await eventually(() => {
+      for (const [index, { operations }] of this.#running.entries()) {
+        for (const name of names) {
+          const last = operations
+            .slice(since[index])
+            .filter(({ client }) => client === name)
+            .slice(-count);
+          expect(last).toEqual(
+            Array(count).fill({ client: name, ...(fail && { error: expect.any(String) as unknown }) }),
+          );
+        }
+      }
+    }, patience);
+  }
+
+  /** The different errors since the last call. */
+  takeErrors(): string[] {
+    const all = this.#running.flatMap(({ operations }) => operations.splice(0));
+    return [...new Set(all.flatMap(({ client, error }) => (error === undefined ? [] : `${client}: ${error}`)))];
+  }
+
+  async work(): Promise<void> {
+    await this.expectLogins("accepted");
+    this.begin("work", "/tmp/stop");
+    await this.goOn();
+  }
+
+  /** Ends the work, after every client has made another operation. */
+  async stop(): Promise<void> {
+    await this.goOn();
+    await Promise.all(this.#pods.map((pod) => pod.touch("/tmp/stop")));
+    await Promise.all(this.#running.map(({ ended }) => ended));
+  }
+
+  /** Waits until every node of every store gives this answer to both logins. */
+  async expectLogins(answer: "accepted" | "refused"): Promise<void> {
+    const expectIn = async (pod: ApplicationPod) => {
+      const postgresql = await podsBehind("nx-pgbouncer", "nx-pgbouncer-session");
+      const addresses = JSON.stringify({ postgresql, typesense: await podsBehind("nx-typesense") });
+      const lines = (await pod.run(["logIn", addresses], patience)).trim().split("\n");
+      const logins = lines.map((line) => JSON.parse(line) as { store: keyof typeof refusals; error?: string });
+      expect(new Set(logins.map(({ store }) => store))).toEqual(new Set(Object.keys(refusals)));
+      const isExpected = ({ store, error }: (typeof logins)[number]) =>
+        answer === "accepted" ? error === undefined : refusals[store].test(error ?? "");
+      expect(logins.filter((login) => !isExpected(login))).toEqual([]);
+    };
+    await Promise.all(this.#pods.map((pod) => eventually(() => expectIn(pod))));
+  }
+}
+
+/** Changes when a server of one of these stores restarts. */
+const servers = async (stores: string): Promise<string[]> =>
+  (await list<Pod>("pods"))
+    .filter(({ metadata }) => new RegExp(`^nx-(${stores})(-primary|-replica)?-\\d$`).test(metadata.name))
+    .map(({ metadata, status }) => `${metadata.name} ${metadata.uid} ${status.containerStatuses?.[0]?.restartCount}`)
+    .sort();
+
+async function update(generations: string): Promise<void> {
+  await configure("rotation.generations", generations);
+  await pulumi(...up);
+}
+
+/** Kills an update while the stores are getting the new passwords. */
+async function interrupt(generations: string): Promise<void> {
+  const uidOfJob = async () =>
+    (await find("job", { namespace: "nx-persistent", name: "nx-postgresql-generations" }))?.metadata.uid;
+  const former = await uidOfJob();
+  await configure("rotation.generations", generations);
+  const { command, args, options } = pulumiCommand(up);
+  const killed = spawn(command, args, { cwd: options.cwd, env: options.env, stdio: "ignore" });
+  const ended = once(killed, "close");
+  try {
+    await eventually(async () => ![former, undefined].includes(await uidOfJob()), { timeout: 300, interval: 0.2 });
+  } finally {
+    if (killed.pid !== undefined) killTree(killed.pid);
+  }
+  expect(await ended).toEqual([null, "SIGKILL"]);
+  await pulumi("cancel", "--yes");
+}
+
+const warnsOfRotation = async () => (await tryLaunch(["status", "--json"])).stdout.includes("rotation-unfinished");
+
+export function describeGenerations(): void {
+  const [first, second, third] = [new Applications("1"), new Applications("2"), new Applications("3")];
+  const meanwhile = new Applications("meanwhile");
+  let neverRestarted: string[];
+  let typesense: string[];
+
+  beforeAll(async () => {
+    await first.start();
+    await first.prepare();
+    await first.work();
+    neverRestarted = await servers("postgresql|redis|kafka");
+    expect(neverRestarted.length).toBeGreaterThanOrEqual(8);
+  });
+  afterAll(() => Promise.all([first, second, third, meanwhile].map((applications) => applications.remove())));
+
+  test("generation 2 works beside generation 1, whose applications fail no operation, and status warns", async () => {
+    await update("1,2");
+    await second.start();
+    await second.work();
+    expect(await warnsOfRotation()).toBe(true);
+    await first.stop();
+    expect([...first.takeErrors(), ...second.takeErrors()]).toEqual([]);
+  });
+
+  test("every node refuses the revoked generation 1, and only Typesense's restart for its new admin key fails operations", async () => {
+    await update("2");
+    await first.expectLogins("refused");
+    await first.remove();
+    await second.goOn(["typesense"], { count: 25 });
+    expect(second.takeErrors().filter((error) => !error.startsWith("typesense: "))).toEqual([]);
+    typesense = await servers("typesense");
+  });
+
+  test("a killed update leaves Secrets that work, and the next one completes it without a failed operation", async () => {
+    await interrupt("2,3");
+    await meanwhile.start();
+    await meanwhile.expectLogins("accepted");
+    await meanwhile.remove();
+    await pulumi(...up);
+    await third.start();
+    await third.work();
+    await second.stop();
+    expect([...second.takeErrors(), ...third.takeErrors()]).toEqual([]);
+  });
+
+  test("every node refuses the revoked generation 2, no operation fails, and no server has restarted", async () => {
+    second.begin("hold");
+    // The producer then has a connection to the leader of each of the three partitions.
+    await second.goOn(["postgresql", "redis", "kafka"], { count: 4 });
+    await update("3");
+    await second.expectLogins("refused");
+    await third.stop();
+    expect(third.takeErrors()).toEqual([]);
+    expect(await servers("postgresql|redis|kafka")).toEqual(neverRestarted);
+    expect(await servers("typesense")).toEqual(typesense);
+    expect(await warnsOfRotation()).toBe(false);
+    expect(await planned()).toEqual([]);
+  });
+
+  test("open connections survive a revocation, and the manual's commands end them", async () => {
+    await second.goOn(["redis", "kafka"]);
+    await paste(blocksOf("docs/operations.md", "After a leak", "sh").join(""));
+    await second.goOn(["postgresql", "redis", "kafka"], { count: 3, fail: true });
+    await third.expectLogins("accepted");
+  });
+}

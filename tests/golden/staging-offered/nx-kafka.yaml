@@ -231,7 +231,7 @@ Job nx-broker/nx-kafka-acls (not in staging):
       metadata:
         annotations:
           checksum/files: 4ad9fa6e7b76c7bf598b94981d9f0bea40bded6ca0e883c3a8d8a62fad8bba9f
-          checksum/program: 8b83cc40666b6e4295bca32b3945c4bf35a5272cf69712d5fbc53e0c5f5baa7f
+          checksum/program: f6796985fd7d6b236b96183270dc7c79eea9607f4d7eb885911325709ca7c37c
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: kafka-init

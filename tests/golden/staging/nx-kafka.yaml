@@ -100,7 +100,7 @@ Job nx-broker/nx-kafka-scram-init:
     template:
       metadata:
         annotations:
-          checksum/program: 8b83cc40666b6e4295bca32b3945c4bf35a5272cf69712d5fbc53e0c5f5baa7f
+          checksum/program: f6796985fd7d6b236b96183270dc7c79eea9607f4d7eb885911325709ca7c37c
           checksum/user-nx.debezium: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
           checksum/user-nx.staging: 85317eb0f9081f1955d2fddedb56fcd114aeffb1066b1ca9c29e7ecb303c7b16
         labels:

@@ -1,4 +1,4 @@
-/** The Jobs of users and topics, against real brokers. broker-rights.test.ts has that of the ACLs. */
+/** Kafka's Jobs, against real brokers. broker-rights.test.ts tests what the ACLs allow. */
 import "../../support/search/kafka-library.ts";
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { once } from "node:events";
@@ -8,7 +8,17 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { pipeline } from "node:stream";
 import { createServer } from "node:tls";
-import { Admin, Connection } from "@platformatic/kafka";
+import {
+  Admin,
+  alterPartitionReassignmentsV0,
+  Connection,
+  createTopicsV7,
+  describeConfigsV4,
+  metadataV12,
+} from "@platformatic/kafka";
+import { offsetsTopic } from "../../../components/contract/topics.ts";
+import { clientsOf } from "../../../components/settings/clients.ts";
+import { aclFiles } from "../../../components/stores/kafka/statefulset/acls.ts";
 import { topicFiles } from "../../../components/stores/kafka/statefulset/pods.ts";
 import { mechanism } from "../../../components/stores/kafka/user.ts";
 import { kafka } from "../../../tools/local/images/kafka.ts";
@@ -24,7 +34,7 @@ const folder = mkdtempSync(path.join(tmpdir(), "bana-kafka-jobs-"));
 
 beforeAll(async () => {
   brokers = new Brokers(await Container.of(kafka), 25570);
-  await brokers.start(settingsWith({}).kafka, []);
+  await brokers.start(settingsWith({ kafka: { enforceClientRights: true } }).kafka, []);
   admin = new Admin({ clientId: "test", bootstrapBrokers: brokers.addresses("INTERNAL") });
 }, 15 * 60_000);
 afterAll(async () => {
@@ -102,6 +112,15 @@ describe("users", () => {
   });
 });
 
+test("an ACL that reading and writing share is requested once", async () => {
+  const { clients } = settingsWith({ clients: { reports: { kafka: { read: ["reports."], write: ["reports."] } } } });
+  // Five operations on the topics, and two each on the groups and the transactional IDs. Everybody had rights on six types of resources.
+  expect(await brokers.job("acls", aclFiles(["reports"], clientsOf(clients, "kafka"), []))).toEqual({
+    code: 0,
+    output: "added 9 ACLs, and removed 6\n",
+  });
+});
+
 describe("topics", () => {
   const declare = (topics: object) =>
     brokers.job("topics", topicFiles(settingsWith({ kafka: { topics } }).kafka.topics));
@@ -147,6 +166,51 @@ describe("topics", () => {
     expect(await declare({ bad: { partitions: 1, config: { "cleanup.policy": "never" } } })).toEqual({
       code: 1,
       output: expect.stringContaining("Invalid value never for configuration cleanup.policy"),
+    });
+  });
+
+  describe("while a broker is down", () => {
+    const first = new Connection("test");
+    const partitionOf = async (topic: string) =>
+      (
+        await metadataV12.api
+          .async(first, [topic], false)
+          .catch((error: { response: metadataV12.MetadataResponse }) => error.response)
+      ).topics[0]?.partitions[0];
+
+    beforeAll(async () => {
+      await first.connect("127.0.0.1", Number(brokers.addresses("INTERNAL")[0]?.split(":")[1]));
+      const topics = Object.entries({ leaderless: 2, moving: 0, [offsetsTopic.name]: 0 }).map(([name, broker]) => ({
+        ...{ name, numPartitions: -1, replicationFactor: -1, configs: [] },
+        assignments: [{ partitionIndex: 0, brokerIds: [broker] }],
+      }));
+      await createTopicsV7.api.async(first, topics, 60_000, false);
+      await brokers.stopNode(2);
+      await eventually(async () => expect(await partitionOf("leaderless")).toMatchObject({ leaderId: -1 }));
+      // This move cannot end.
+      const move = { name: "moving", partitions: [{ partitionIndex: 0, replicas: [2] }] };
+      await alterPartitionReassignmentsV0.api.async(first, 60_000, true, [move]);
+      await eventually(async () => expect((await partitionOf("moving"))?.replicaNodes).toHaveLength(2));
+    }, 5 * 60_000);
+    afterAll(() => first.close());
+
+    test("a partition without a leader does not keep the users' Job from configuring Debezium's offsets", async () => {
+      expect(await brokers.job("users")).toMatchObject({ code: 0 });
+      await eventually(async () => {
+        const { results } = await describeConfigsV4.api.async(first, [
+          { resourceType: 2, resourceName: offsetsTopic.name, configurationKeys: null },
+        ]);
+        const own = results[0]?.configs.filter(({ configSource }) => configSource === 1) ?? [];
+        expect(Object.fromEntries(own.map(({ name, value }) => [name, value]))).toEqual(offsetsTopic.config);
+      });
+    });
+
+    test("a topic without a leader, and one whose partitions are all moving, can be configured", async () => {
+      const topic = { partitions: 1, replicationFactor: 1, config: { "retention.ms": "1000" } };
+      expect(await declare({ leaderless: topic, moving: topic })).toEqual({
+        code: 0,
+        output: expect.stringContaining("configured the topic leaderless\nconfigured the topic moving\n"),
+      });
     });
   });
 });

@@ -34,9 +34,11 @@ const allRights = (user: string): Acl[] =>
 const keyOf = (acl: Acl) =>
   JSON.stringify([acl.principal, acl.resourcePatternType, acl.resourceType, acl.resourceName, acl.operation]);
 
+/** Returns each ACL once, although the rights to read and to write share some. */
 function onlyIn(acls: readonly Acl[], others: readonly Acl[]): Acl[] {
-  const keys = new Set(others.map(keyOf));
-  return acls.filter((acl) => !keys.has(keyOf(acl)));
+  const byKey = new Map(acls.map((acl) => [keyOf(acl), acl]));
+  for (const acl of others) byKey.delete(keyOf(acl));
+  return [...byKey.values()];
 }
 
 async function readPresent(broker: Connection): Promise<Acl[]> {

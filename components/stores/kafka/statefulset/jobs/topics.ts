@@ -6,7 +6,9 @@ import {
   describeConfigsV4,
   IncrementalAlterConfigOperationTypes,
   incrementalAlterConfigsV1,
+  listPartitionReassignmentsV0,
   metadataV12,
+  ResponseError,
   type Connection,
 } from "@platformatic/kafka";
 import { offsetsTopic } from "../../../../contract/topics.ts";
@@ -35,12 +37,29 @@ const readDeclared = (folder: string): Topic[] =>
     return { name, partitions: Number(partitions), replicas: Number(replicas), config: new Map(entries) };
   });
 
+/** The library throws if any partition has no leader, but the answer is complete, and such a partition hinders no change. */
+async function readTopics(broker: Connection): Promise<metadataV12.MetadataResponseTopic[]> {
+  try {
+    return (await metadataV12.api.async(broker, null, false)).topics;
+  } catch (error) {
+    if (!(error instanceof ResponseError)) throw error;
+    const { topics } = error["response"] as metadataV12.MetadataResponse;
+    if (topics.some(({ errorCode }) => errorCode !== 0)) throw error;
+    return topics;
+  }
+}
+
 async function readPresent(broker: Connection): Promise<Map<string | null | undefined, Size>> {
-  const { topics } = await metadataV12.api.async(broker, null, false);
+  const topics = await readTopics(broker);
+  const moving = await listPartitionReassignmentsV0.api.async(broker, timeoutMs, null);
   return new Map(
     topics.map(({ name, partitions }) => {
       // A partition has additional replicas while it moves to other brokers.
-      const replicas = Math.min(...partitions.map(({ replicaNodes }) => replicaNodes.length));
+      const moves = moving.topics.find((topic) => topic.name === name)?.partitions ?? [];
+      const replicas = Math.min(
+        ...partitions.map(({ replicaNodes }) => replicaNodes.length),
+        ...moves.map((move) => move.replicas.length - move.addingReplicas.length),
+      );
       return [name, { partitions: partitions.length, replicas }];
     }),
   );
@@ -111,7 +130,7 @@ export async function applyTopics(broker: Connection, folder: string): Promise<v
 /** Kafka Connect configures the topic of Debezium's offsets only when it creates it, so that of an older layer lacks these values. */
 export async function configureOffsetsTopic(broker: Connection): Promise<void> {
   // In a new layer, Kafka Connect has not created the topic yet.
-  if (!(await readPresent(broker)).has(offsetsTopic.name)) return;
+  if (!(await readTopics(broker)).some(({ name }) => name === offsetsTopic.name)) return;
   const configs = Object.entries(offsetsTopic.config).map(setting);
   await incrementalAlterConfigsV1.api.async(broker, [{ ...resourceOf(offsetsTopic.name), configs }], false);
 }

@@ -15,7 +15,7 @@ import { withFewerRights } from "./layer/operators/rights.ts";
 import { withRunningCloudNativePg, withRunningStrimzi } from "./layer/operators/running-version.ts";
 import { findDataLayer, type LiveLayer } from "./ownership/live-layer.ts";
 import { providerKubeconfig } from "./ownership/provider.ts";
-import { withLaterLogins } from "./layer/rotation.ts";
+import { checkGenerations } from "./layer/rotation.ts";
 import { choosePlacement } from "./layer/placement/choose.ts";
 import type { Placement } from "./layer/placement/rules.ts";
 import { checkDeletions } from "./stores/postgresql/cloudnative-pg/update/deletion.ts";
@@ -118,7 +118,8 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
   for (const text of placement.warnings) await log.warn(text);
   // Before the first update has marked the cluster, the state has nothing that could differ from it.
   const observed = found.owner ? { ...objects, Cluster: [...postgresqlClusters.values()] } : {};
-  const inForce = await withLaterLogins(found, await withRunningImage(settings, postgresqlClusters));
+  await checkGenerations(found, settings);
+  const inForce = await withRunningImage(settings, postgresqlClusters);
   const [reconcilers, tls] = await Promise.all([findReconcilers(found), planTls(cluster, found, inForce, observed)]);
   kubeconfig ??= providerKubeconfig(context);
   return {

@@ -1,33 +1,55 @@
 /** What the cluster remembers of `rotation.generations`. */
 import * as pulumi from "@pulumi/pulumi";
-import { Refusal } from "../contract/messages.ts";
+import { log, Refusal } from "../contract/messages.ts";
 import { rotationMark, rotationRecord } from "../contract/rotation.ts";
 import { configMap } from "../kubernetes/objects/objects.ts";
 import type { LiveLayer } from "../ownership/live-layer.ts";
 import { removeCommand, setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
-import { usesGenerations } from "../settings/rotation.ts";
 
-type Found = Pick<LiveLayer, "read" | "former">;
+type Found = Pick<LiveLayer, "read" | "former" | "owner">;
 
-/** A takeover keeps every password that it finds, so it would publish a revoked generation or fail to revoke one. */
-async function refuseRotationInTakeover(cluster: Found, { rotation }: Settings): Promise<void> {
-  const record = await cluster.read({ apiVersion: "v1", kind: "ConfigMap", metadata: rotationRecord });
-  const inForce = (record?.["data"] as Settings["rotation"] | undefined)?.generations ?? "1";
-  if (inForce === (rotation.generations ?? "1")) return;
-  const fix = inForce === "1" ? removeCommand("rotation.generations") : setCommand("rotation.generations", inForce);
-  throw new Refusal(
-    `A takeover cannot rotate passwords, and this layer has the generations ${inForce}. Nothing was changed. Run ${fix}, ` +
-      "and change the setting after the takeover.",
+const setting = "rotation.generations";
+
+/** Whether applications have credentials of this layer. A new layer can begin with any generation. */
+const hasPublished = async ({ owner, read }: Found) =>
+  owner && read({ apiVersion: "v1", kind: "ConfigMap", metadata: { namespace: "nx-backend", name: "shared-config" } });
+
+/** @throws Refusal if the update would revoke the generation that the applications' Secrets have, or bring a revoked one back */
+export async function checkGenerations(cluster: Found, { rotation: { generations } }: Settings): Promise<void> {
+  const [begun, completed] = await Promise.all(
+    [rotationMark, rotationRecord].map(async (metadata) => {
+      const note = await cluster.read({ apiVersion: "v1", kind: "ConfigMap", metadata });
+      return (note?.["data"] as Settings["rotation"] | undefined)?.generations;
+    }),
   );
-}
-
-/** A layer whose setting was removed returns to generation 1. It must still revoke the later ones, also after a restore. */
-export async function withLaterLogins(cluster: Found, settings: Settings): Promise<Settings> {
-  if (cluster.former) await refuseRotationInTakeover(cluster, settings);
-  if (usesGenerations(settings)) return settings;
-  const mark = await cluster.read({ apiVersion: "v1", kind: "ConfigMap", metadata: rotationMark });
-  return mark ? { ...settings, rotation: { generations: "1" } } : settings;
+  // A takeover keeps every password that it finds, so it would publish a revoked generation or fail to revoke one.
+  if (cluster.former) {
+    const inForce = completed ?? begun;
+    if (generations === inForce) return;
+    throw new Refusal(
+      `A takeover cannot rotate passwords, and this layer has the generations ${inForce ?? 1}. Nothing was changed. Run ` +
+        `${inForce === undefined ? removeCommand(setting) : setCommand(setting, inForce)}, and change the setting after the takeover.`,
+    );
+  }
+  if (generations === begun || (begun === undefined && !(await hasPublished(cluster)))) return;
+  const former = begun ?? "1";
+  const last = Number(former.split(",").at(-1));
+  if (generations === "1") {
+    const text = `${setting}: 1 revokes generation ${last} at once. Applications that have it will fail until they restart.`;
+    return last === 1 ? undefined : log.warn(text);
+  }
+  const refusal = (cause: string, fix: string) =>
+    new Refusal(`${setting}: ${cause}. Nothing was changed. Run ${setCommand(setting, fix)}, and update.`);
+  if (generations === undefined)
+    throw refusal("the setting must stay, so that revoked logins are also revoked in a restored database", former);
+  if (begun !== completed) throw refusal(`the update to ${former} has not finished, and must come first`, former);
+  const [revoking, overlapping] = [`${last}`, `${last},${last + 1}`];
+  if (generations === revoking || generations === overlapping) return;
+  throw refusal(
+    `the applications' Secrets have generation ${last}, so ${generations} cannot follow ${former}`,
+    former === revoking ? overlapping : revoking,
+  );
 }
 
 class RotationNote extends pulumi.ComponentResource {
@@ -42,9 +64,11 @@ class RotationNote extends pulumi.ComponentResource {
   }
 }
 
-/** The stores must wait for this mark. It is empty for a layer that has never used the setting. */
-export const markRotation = (settings: Settings, opts: pulumi.ComponentResourceOptions): pulumi.Resource[] =>
-  usesGenerations(settings) ? [new RotationNote(rotationMark, { used: "true" }, opts)] : [];
+/** The stores must wait for this mark. The list is empty for a layer without the setting. */
+export const markRotation = (
+  { rotation: { generations } }: Settings,
+  opts: pulumi.ComponentResourceOptions,
+): pulumi.Resource[] => (generations === undefined ? [] : [new RotationNote(rotationMark, { generations }, opts)]);
 
 /** @param opts must wait for everything that publishes or revokes a login */
 export function recordRotation({ rotation: { generations } }: Settings, opts: pulumi.ComponentResourceOptions): void {

@@ -34,7 +34,7 @@ export interface LoginVersion {
   readonly passwordVersion: number;
 }
 
-/** Whether the layer has the logins of later generations. They stay when the setting is removed, with new passwords. */
+/** Whether the layer has the logins of later generations. */
 export const usesGenerations = ({ rotation }: RotationSections): boolean => rotation.generations !== undefined;
 
 const listed = ({ rotation }: RotationSections): number[] => (rotation.generations ?? "1").split(",").map(Number);

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import path from "node:path";
 import { clientsOf } from "../../settings/clients.ts";
-import { firstLogin, firstVersion, laterLogins, usesGenerations, type LoginVersion } from "../../settings/rotation.ts";
+import { firstLogin, firstVersion, laterLogins, type LoginVersion } from "../../settings/rotation.ts";
 import { connectionTo, credentialFor, type Connection } from "../../contract/connection.ts";
 import { inUri, type Credential } from "../../contract/credential.ts";
 import type { RedisStore, SharedVariables } from "../../contract/stores.ts";
@@ -17,7 +17,7 @@ import { RedisBackups } from "./backup/redis-backups.ts";
 import { stepId, switchingBus } from "./bus-switch.ts";
 import { podCount, redis } from "./endpoint.ts";
 import { MetricsLogin, metricsPermissions, redisExporters } from "./exporter.ts";
-import { allPermissions, clientPermissions, keepingPasswords, loginsFile, loginsJob } from "./logins/logins.ts";
+import { allPermissions, clientPermissions, loginsFile, loginsJob } from "./logins/logins.ts";
 import { clusterCheck, declaration, durability, initName, jobPod, nodeAddresses, nodePod } from "./pods.ts";
 import { redisTransport } from "./transport.ts";
 
@@ -75,8 +75,7 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
     }));
     const later = laterOf({ name: sharedLogin, passwordVersion });
     this.logins = [...later, ...clients.flatMap((client) => [client.credential, ...client.later])];
-    const hasGenerations = usesGenerations(args.settings);
-    const shared = hasGenerations ? [{ credential: this.credential, later, permissions: allPermissions }] : [];
+    const shared = later.length > 0 ? [{ credential: this.credential, later, permissions: allPermissions }] : [];
     const applications = [...shared, ...clients];
     const logins = [...(metrics ? [{ credential: metrics, permissions: metricsPermissions }] : []), ...applications];
     const login = {
@@ -97,13 +96,7 @@ export class Redis extends pulumi.ComponentResource implements RedisStore {
       ...read("logins", "logins.sh"),
       ...read("node", "node.sh", "start.sh", "alive.sh", "ready.sh", "tend.sh", "stop.sh"),
     };
-    const init = read("job", "cluster-init.sh")["cluster-init.sh"] ?? "";
-    const jobScripts = {
-      ...common,
-      ...plan,
-      "cluster-init.sh": hasGenerations ? keepingPasswords(init) : init,
-      ...declaration(settings),
-    };
+    const jobScripts = { ...common, ...plan, ...read("job", "cluster-init.sh"), ...declaration(settings) };
     const others = {
       ...durability(settings),
       ...transport.files,

@@ -29,16 +29,18 @@ interface EndpointSlice {
   readonly ports: readonly { readonly port: number }[];
   readonly endpoints: readonly {
     readonly addresses: readonly string[];
-    readonly conditions: { readonly ready?: boolean };
+    readonly conditions: { readonly terminating?: boolean };
   }[];
 }
 
-/** "IP:PORT" of each ready pod behind these Services. */
+/** "IP:PORT" of each pod behind these Services, even if it is not ready, so that no node escapes a check. */
 async function podsBehind(...services: readonly string[]): Promise<string[]> {
   const selector = `--selector=kubernetes.io/service-name in (${services.join()})`;
   const found = await kubectl(["get", "endpointslices", "--all-namespaces", selector, "--output=json"]);
   return (JSON.parse(found) as { items: EndpointSlice[] }).items.flatMap(({ ports, endpoints }) =>
-    endpoints.flatMap(({ addresses, conditions }) => (conditions.ready ? `${addresses[0]}:${ports[0]?.port}` : [])),
+    endpoints.flatMap(({ addresses, conditions }) =>
+      conditions.terminating ? [] : `${addresses[0]}:${ports[0]?.port}`,
+    ),
   );
 }
 
@@ -128,7 +130,7 @@ class Applications {
         answer === "accepted" ? error === undefined : refusals[store].test(error ?? "");
       expect(logins.filter((login) => !isExpected(login))).toEqual([]);
     };
-    await Promise.all(this.#pods.map((pod) => eventually(() => expectIn(pod))));
+    await Promise.all(this.#pods.map((pod) => eventually(() => expectIn(pod), patience)));
   }
 }
 
@@ -151,14 +153,18 @@ async function interrupt(generations: string): Promise<void> {
   const former = await uidOfJob();
   await configure("rotation.generations", generations);
   const { command, args, options } = pulumiCommand(up);
-  const killed = spawn(command, args, { cwd: options.cwd, env: options.env, stdio: "ignore" });
-  const ended = once(killed, "close");
+  const killed = spawn(command, args, { cwd: options.cwd, env: options.env, stdio: ["ignore", "pipe", "inherit"] });
+  let output = "";
+  killed.stdout.setEncoding("utf8").on("data", (text: string) => (output += text));
+  const ended = once(killed, "exit");
   try {
-    await eventually(async () => ![former, undefined].includes(await uidOfJob()), { timeout: 300, interval: 0.2 });
+    const hasBegun = async () => killed.exitCode !== null || ![former, undefined].includes(await uidOfJob());
+    await eventually(hasBegun, { timeout: 600, interval: 0.5 });
   } finally {
-    if (killed.pid !== undefined) killTree(killed.pid);
+    if (killed.pid !== undefined && killed.exitCode === null) killTree(killed.pid);
   }
-  expect(await ended).toEqual([null, "SIGKILL"]);
+  await ended;
+  if (killed.signalCode !== "SIGKILL") throw new Error(`the update ended before it could be killed:\n${output}`);
   await pulumi("cancel", "--yes");
 }
 
@@ -226,6 +232,8 @@ export function describeGenerations(): void {
   test("open connections survive a revocation, and the manual's commands end them", async () => {
     await second.goOn(["redis", "kafka"]);
     await paste(blocksOf("docs/operations.md", "After a leak", "sh").join(""));
+    // Until the last broker has restarted, the producer can still reach every partition through its old connection.
+    await kubectl(["rollout", "status", "statefulset/nx-kafka", "--namespace=nx-broker", "--timeout=900s"]);
     await second.goOn(["postgresql", "redis", "kafka"], { count: 3, fail: true });
     await third.expectLogins("accepted");
   });

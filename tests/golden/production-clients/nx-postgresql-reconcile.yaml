@@ -22,10 +22,11 @@ ConfigMap nx-persistent/nx-postgresql-reconcile (not in production):
     clients.sql: components/stores/postgresql/reconcile/clients.sql 479fcfa20741
     databases.sql: components/stores/postgresql/reconcile/databases.sql cd9d89314641
     extensions.sql: components/stores/postgresql/reconcile/extensions.sql 3015635c3a1e
+    generations.sql: components/stores/postgresql/reconcile/generations.sql b4b0281cebc1
     locks.sql: components/stores/common/locks.sql f2e0733c5413
     logins.sql: components/stores/postgresql/reconcile/logins.sql a6bd9faa0764
     migrations.sql: components/stores/postgresql/reconcile/migrations.sql 3ee4f56f756a
-    reconcile.sql: components/stores/postgresql/reconcile/reconcile.sql 930c5a92482e
+    reconcile.sql: components/stores/postgresql/reconcile/reconcile.sql 2210e8cca6a3
     rights.sql: components/stores/postgresql/reconcile/rights.sql 372063ed567b
     sql-job.sh: components/stores/common/sql-job.sh 2b9759ad85c0
     timeouts.sql: components/stores/postgresql/reconcile/timeouts.sql 01e5283977e0
@@ -150,7 +151,7 @@ Job nx-persistent/nx-postgresql-reconcile (not in production):
       metadata:
         annotations:
           checksum/client-reports: 9b95e697494834fcb3c35c1c5a0f912a8bdd2b0971aeb5c7d62b94c0f5ceaffa
-          checksum/files: af9992d8a58f0cfce413b77b20f0fb71095dded01746465ec47cb90656ad7b2e
+          checksum/files: d220f65bb25b146fd1229d00e95f3c9d3ca86ded67c925064310236f9ee02a31
           checksum/primary-server: nx-postgresql
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -255,7 +255,7 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
   data.virtual-hosted.ini:
     other: components/stores/postgresql/cloudnative-pg/backup/virtual-hosted.ini eca14736fed5
   data.waiting-clients.awk:
-    other: components/stores/postgresql/problems/waiting-clients.awk e5be4501fe2c
+    other: components/stores/postgresql/problems/waiting-clients.awk 7ee95f4b2e83
   metadata.labels.app.kubernetes.io/name:
     staging: postgresql
 ConfigMap nx-persistent/nx-postgresql-store-check (not in staging):

@@ -381,8 +381,8 @@ CronJob nx-broker/nx-redis-restore (not in staging):
     timeZone: Etc/UTC
 Job nx-broker/nx-redis-cluster-init:
   spec.template.metadata.annotations.checksum/files:
-    staging: bb17f5f6374652b1c17947b3f9ffb2784f493b797c44a90a6f4b9286e533919b
-    other: 6e730fa85775c98d07d43e80b5299a2b1d65a2a3ac978c7dd9f593ae608a315d
+    staging: bc7fca3737dd0c68703e2d3ae3bb16e1e33367fbb0c619a67f4bda10701928c5
+    other: f9b637cff74b126fe82c55a597bca2c454e89ba3b40154f3e92b77db717ca1aa
 PersistentVolumeClaim nx-broker/data-nx-redis-3 (not in staging):
   apiVersion: v1
   kind: PersistentVolumeClaim

@@ -281,8 +281,8 @@ ConfigMap nx-persistent/nx-postgresql-scripts:
     other: components/stores/postgresql/statefulset/pg_hba-tls.conf 023b2a3bd72b
 Deployment nx-persistent/nx-pgbouncer:
   spec.template.metadata.annotations.checksum/files:
-    staging: 10ff0cc13a86dc628731f3e26968bf297f75d71884d4c54b98f55b58d3357b3e
-    other: b0cd7060ed38bc921f092ee957b8618880c27bfda3483729b2e12a23388b81e4
+    staging: 79f9b8b7eb483af16bdfc8e581eb107f4b4f1b617cbfa80d709c86fb42f18d15
+    other: cb89454b3b0c7cb1d908ddf603831e334a0a71a1d548e9410a7716e8d4ee4c9f
   spec.template.metadata.annotations.bana.data/tls-mode:
     other: offered
   spec.template.metadata.annotations.checksum/metrics:

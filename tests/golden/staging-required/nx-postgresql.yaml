@@ -146,8 +146,8 @@ ConfigMap nx-persistent/nx-pgbouncer:
       server_tls_ca_file = /tls/ca.crt
 Deployment nx-persistent/nx-pgbouncer:
   spec.template.metadata.annotations.checksum/files:
-    staging-offered: b0cd7060ed38bc921f092ee957b8618880c27bfda3483729b2e12a23388b81e4
-    other: b2e26583c4ed7116ff8aed46310699769e20eb7667a0da967a84bb9cdcf32c62
+    staging-offered: cb89454b3b0c7cb1d908ddf603831e334a0a71a1d548e9410a7716e8d4ee4c9f
+    other: 948e0081584c6c7389e41e8550915334e984ad6a793e86c669791e0b4bc4c666
   spec.template.metadata.annotations.bana.data/tls-mode:
     staging-offered: offered
     other: required

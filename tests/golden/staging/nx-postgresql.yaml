@@ -70,7 +70,7 @@ ConfigMap nx-persistent/nx-pgbouncer:
     pooler.sh: components/stores/postgresql/problems/pooler.sh 22048cae69e8
     start.sh: components/stores/postgresql/statefulset/pooler/start.sh cacdbaa69909
     stop.sh: components/stores/postgresql/statefulset/pooler/stop.sh c007047cf3f7
-    waiting-clients.awk: components/stores/postgresql/problems/waiting-clients.awk e5be4501fe2c
+    waiting-clients.awk: components/stores/postgresql/problems/waiting-clients.awk 7ee95f4b2e83
     write-userlist.sh: components/stores/postgresql/statefulset/pooler/write-userlist.sh d01d57a41eee
   kind: ConfigMap
   metadata:
@@ -194,7 +194,7 @@ Deployment nx-persistent/nx-pgbouncer:
       metadata:
         annotations:
           checksum/app: 7739f853d621f727861898ec47ed08dfade3c6fcf143e09f9aabd94fe66b506b
-          checksum/files: 10ff0cc13a86dc628731f3e26968bf297f75d71884d4c54b98f55b58d3357b3e
+          checksum/files: 79f9b8b7eb483af16bdfc8e581eb107f4b4f1b617cbfa80d709c86fb42f18d15
           checksum/superuser: c76de97e579b11e8ee5abe2b50d1fb8fe56cdb4cf28aa294fec69ae6375fdf29
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -5,7 +5,7 @@ ConfigMap nx-broker/nx-redis:
     check.awk: components/stores/redis/admin/check.awk 7a8b2455aa43
     check.sh: components/stores/redis/admin/check.sh 89cd574efc1a
     cli.sh: components/stores/redis/admin/cli.sh 721cccbe542f
-    cluster-init.sh: components/stores/redis/job/cluster-init.sh 7958a2b17c0b
+    cluster-init.sh: components/stores/redis/job/cluster-init.sh 4efb1e56d254
     cluster.sh: components/stores/redis/plan/cluster.sh 11e6d306b7f5
     common.sh: components/stores/redis/common.sh 5c903f620015
     configure.sh: components/stores/redis/admin/configure.sh 7a613721432c
@@ -58,7 +58,7 @@ Job nx-broker/nx-redis-cluster-init:
     template:
       metadata:
         annotations:
-          checksum/files: bb17f5f6374652b1c17947b3f9ffb2784f493b797c44a90a6f4b9286e533919b
+          checksum/files: bc7fca3737dd0c68703e2d3ae3bb16e1e33367fbb0c619a67f4bda10701928c5
           checksum/password: cf7bbce50b2a00d9113022c623202627e3eb5133df590111e329dbbf0832f616
         labels:
           app.kubernetes.io/managed-by: pulumi

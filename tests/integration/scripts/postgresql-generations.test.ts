@@ -1,5 +1,6 @@
 /** The logins of later generations, directly and through the poolers of both implementations. */
 import { describe, expect, test } from "@jest/globals";
+import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import pg from "pg";
@@ -25,17 +26,24 @@ const done = { code: 0, output: "" };
 const [first, second] = [`${application}.a`, `${application}.b`];
 const passwords = new Map<string, string>();
 
-/** Runs the Jobs of an update. */
-function update(generations: string, clients: object = both) {
+/** Mounts the Secret of these generations, and returns the settings. */
+function mount(generations: string, clients: object) {
   const given = { clients, rotation: { generations }, postgresql: { maxConnections: 200 } };
-  expect(reconcile(given).code).toBe(0);
   const logins = furtherLogins(settingsWith(given)).map(({ name, role, passwordVersion }) => {
     passwords.set(name, `${name}-${passwordVersion}`);
     return [name, { role, verifier: scramVerifier(`${name}-${passwordVersion}`) }];
   });
   mkdirSync(secret, { recursive: true });
   writeFileSync(path.join(secret, "logins"), JSON.stringify(Object.fromEntries(logins)));
-  return primary.job(path.join(scripts, "reconcile/generations.sql"));
+  return given;
+}
+
+/** Runs the Jobs of an update, and returns the result of nx-postgresql-generations. */
+function update(generations: string, clients: object = both) {
+  const given = mount(generations, clients);
+  const result = primary.job(path.join(scripts, "reconcile/generations.sql"));
+  if (result.code === 0) expect(reconcile(given).code).toBe(0);
+  return result;
 }
 
 const ask = (user: string, statement: string) => as(user, statement, passwords.get(user));
@@ -127,6 +135,21 @@ describe.each([
   });
 });
 
+test.each([
+  [first, "failure"],
+  [second, "failure"],
+  ["reports.a", "warning"],
+])("a long wait in the pool of %s is a %s for status", (user, level) => {
+  const client = (state: string, time: string) =>
+    Object.entries({ user, database, state, request_time: `2027-01-08 ${time} UTC`, link: "" }).flat();
+  const input = `${[...client("waiting", "10:00:00"), "", ...client("active", "10:01:00")].join("\n")}\n`;
+  const script = path.resolve(
+    import.meta.dirname,
+    "../../../components/stores/postgresql/problems/waiting-clients.awk",
+  );
+  expect(spawnSync("awk", ["-f", script], { input, encoding: "utf8" }).stdout).toMatch(new RegExp(`^${level}: `));
+});
+
 test("an update during the lockout of a move lets nobody in, and the end of the lockout lets all in", () => {
   const move = (file: "lock" | "unlock") => {
     const script = path.join(secret, `${file}.sql`);
@@ -169,8 +192,18 @@ test("a dump of the roles restores the further logins, as in a move or a major u
   expect(update("4", {})).toEqual(done);
 });
 
+test("a client whose role had to wait gets its further logins when the failed Job runs again", () => {
+  const given = mount("4", { waiting: { postgresql: { read: ["sale"] } } });
+  as(application, "grant create on schema sale to public");
+  expect(reconcile(given).output).toContain("every role may create objects in schema sale");
+  as(application, "revoke create on schema sale from public");
+  expect(reconcile(given).code).toBe(0);
+  expect(ask("waiting.a", "select id from sale.orders")).toBe("1");
+});
+
 test("a role of the same name that a person has made is refused, and stays as it is", () => {
-  primary.sql('create role "reports.a"');
+  expect(update("4", { reports: both.reports })).toEqual(done);
+  primary.sql('drop role "reports.a"; create role "reports.a"');
   expect(update("3,4")).toMatchObject({ code: 3, output: expect.stringContaining('a role named "reports.a" exists') });
   expect(primary.sql("select rolcanlogin from pg_roles where rolname = 'reports.a'")).toBe("f");
 });

@@ -1,11 +1,11 @@
 /** The user `default` with the passwords of several generations, through the scripts that every layer has. */
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
 import * as pulumi from "@pulumi/pulumi";
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { Redis } from "ioredis";
 import type { Credential } from "../../../components/contract/credential.ts";
-import { allPermissions, keepingPasswords, loginsFile } from "../../../components/stores/redis/logins/logins.ts";
+import { allPermissions, loginsFile } from "../../../components/stores/redis/logins/logins.ts";
 import { password, RedisNodes } from "./redis-nodes.ts";
 import { redisPrograms } from "./redis-programs.ts";
 
@@ -42,8 +42,6 @@ beforeAll(async () => {
   await nodes.start(0, 1);
   await mount(password, "second", "unused");
   await nodes.start(2);
-  const script = path.join(nodes.volume(0), "../../scripts/cluster-init.sh");
-  writeFileSync(script, keepingPasswords(readFileSync(script, "utf8")));
 });
 afterAll(() => nodes.remove());
 

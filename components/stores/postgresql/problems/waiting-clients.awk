@@ -35,7 +35,7 @@ function report(pool, waited,  names, is_main, is_applications) {
   if (waited < 30) return
   split(pool, names, SUBSEP)
   is_main = names[1] ~ /^nx_seller_core(_session)?$/
-  is_applications = is_main && names[2] == "nx_seller_operator"
+  is_applications = is_main && names[2] ~ /^nx_seller_operator(\.[ab])?$/
   if (is_applications) failed = 1
   else if (++warnings > 5) return
   print (is_applications ? "failure: [pooler-not-serving] " : "warning: [clients-waiting] ") "on " pod ", " \

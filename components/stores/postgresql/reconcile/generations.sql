@@ -7,11 +7,11 @@
 set data_layer.logins = :'logins';
 
 -- The comment tells these roles from those that people have made, which are never changed.
-set data_layer.mark = 'further login of an application of the BANA data layer';
+set data_layer.further_mark = 'further login of an application of the BANA data layer';
 
 create temporary view further_logins as
 select oid, rolname, current_setting('data_layer.logins')::jsonb ? rolname as is_declared
-  from pg_roles where shobj_description(oid, 'pg_authid') = current_setting('data_layer.mark');
+  from pg_roles where shobj_description(oid, 'pg_authid') = current_setting('data_layer.further_mark');
 
 do $$
 declare
@@ -26,7 +26,7 @@ begin
      where shobj_description(role.oid, 'pg_authid') = 'client of the BANA data layer' or rolname = 'nx_seller_operator'
   loop
     if not exists (select from pg_roles where rolname = declared.name) then
-      execute format('create role %I; comment on role %1$I is %L', declared.name, current_setting('data_layer.mark'));
+      execute format('create role %I; comment on role %1$I is %L', declared.name, current_setting('data_layer.further_mark'));
     end if;
     select oid into login from pg_temp.further_logins where rolname = declared.name;
     if not found then

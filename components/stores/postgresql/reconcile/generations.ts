@@ -52,5 +52,5 @@ export function laterGenerations(
   };
   const dependsOn = [secret, ...logins, args.postgresql.primaryReady];
   const options = { ...pulumi.mergeOptions(opts, { dependsOn }), ...own, hooks: repeatWarnings(name, args.api) };
-  return { logins, ready: sqlJob(name, args, job, options) };
+  return { logins, secrets: job.secrets, ready: sqlJob(name, args, job, options) };
 }

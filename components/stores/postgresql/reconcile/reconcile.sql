@@ -1,5 +1,10 @@
 -- Brings the application's database to what DECLARED says; idempotent. The update repeats its warnings.
 \ir logins.sql
+-- Their own Job has passed over the clients whose roles were created only now.
+\set has_generations `[ -e "$CREDENTIALS/generations/logins" ] && echo on || echo off`
+\if :has_generations
+  \ir generations.sql
+\endif
 \ir timeouts.sql
 \i locks.sql
 \ir rights.sql

@@ -72,6 +72,7 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
       "reconcile.sql",
       "logins.sql",
       "databases.sql",
+      "generations.sql",
       "rights.sql",
       "migrations.sql",
       "changes.sql",
@@ -98,10 +99,11 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
     const later = usesGenerations(settings) ? laterGenerations(args, { ...own, dependsOn: roles }) : undefined;
     this.logins = [...first, ...(later?.logins ?? [])];
     this.loginsReady = [...roles, ...(later ? [later.ready] : [])];
+    const secrets = { ...job.secrets, ...later?.secrets };
     sqlJob(
       name,
       args,
-      { ...job, container: "reconcile", files, env: { DECLARED: literal(declaration(settings)) } },
+      { ...job, secrets, container: "reconcile", files, env: { DECLARED: literal(declaration(settings)) } },
       { ...own, hooks: repeatWarnings(name, args.api), dependsOn: [...inputs, ...this.loginsReady, ...args.readers] },
     );
     this.registerOutputs();

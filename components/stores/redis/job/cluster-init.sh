@@ -39,7 +39,8 @@ until_none() {
 }
 
 until_none not_ready
-until_none knows_another_password
+# With rotation.generations, the logins list all passwords of `default` and retire the others. This step would leave only one.
+grep -qs '^default ' "$CREDENTIALS/logins" || until_none knows_another_password
 last='' refused=''
 while :; do
   steps=$(plan)

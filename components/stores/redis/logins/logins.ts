@@ -22,16 +22,6 @@ export const allPermissions = "~* &* +@all";
 
 const passwordsOf = ({ credential, later = [] }: Login) => [credential, ...later];
 
-/**
- * cluster-init.sh for a layer with generations. Its way to retire a former password of `default` would also remove those of the
- * applications, so the logins do that instead.
- */
-export function keepingPasswords(script: string): string {
-  const step = "until_none knows_another_password\n";
-  if (!script.includes(step)) throw new Error(`cluster-init.sh lacks the line ${step}`);
-  return script.replace(step, "");
-}
-
 const clientCommands = [
   "+@all -@dangerous",
   // ioredis asks INFO whether a node is ready, and BullMQ finds its workers with CLIENT LIST.

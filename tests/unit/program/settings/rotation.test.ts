@@ -1,8 +1,9 @@
-import { describe, expect, test } from "@jest/globals";
+import { describe, expect, jest, test } from "@jest/globals";
 import { connectionBudget } from "../../../../components/settings/pooled-connections.ts";
 import { allLogins, publishedName } from "../../../../components/settings/rotation.ts";
-import { withLaterLogins } from "../../../../components/layer/rotation.ts";
-import type { LiveObject } from "../../../../components/kubernetes/client/api.ts";
+import { checkGenerations } from "../../../../components/layer/rotation.ts";
+import { log } from "../../../../components/contract/messages.ts";
+import { rotationMark, rotationRecord } from "../../../../components/contract/rotation.ts";
 import type { LiveLayer } from "../../../../components/ownership/live-layer.ts";
 import { settingsWith } from "../../../support/preflight.ts";
 
@@ -34,25 +35,82 @@ test.each(["1,2", "2", "2,3"])("a raised passwordVersion changes every password 
   expect(passwords(step, 2).all.filter((each) => passwords(step).all.includes(each))).toEqual([]);
 });
 
-test("a layer whose setting was removed keeps its further logins, with other passwords", async () => {
-  const marked = { read: () => Promise.resolve({} as LiveObject) };
-  const { generations } = (await withLaterLogins(marked, settingsWith({}))).rotation;
-  expect(passwords(generations)).toMatchObject({ all: { length: 3 }, published: "reports 1" });
-  expect(passwords(generations).all).not.toContain(passwords("1,2").published);
-  const unmarked = { read: () => Promise.resolve(undefined) };
-  expect((await withLaterLogins(unmarked, settingsWith({}))).rotation).toEqual({});
+test("a return to generation 1 keeps the further logins, with other passwords", () => {
+  expect(passwords("1")).toMatchObject({ all: { length: 3 }, published: "reports 1" });
+  expect(passwords("1").all).not.toContain(passwords("1,2").published);
 });
 
-test("a takeover, which keeps the passwords that it finds, must have the generations that are in force", async () => {
-  const takeOver = (inForce: string | undefined, generations?: string) => {
-    const read = () => Promise.resolve(inForce && { data: { generations: inForce } });
-    return withLaterLogins({ read, former: {} } as unknown as LiveLayer, at(generations));
-  };
-  await expect(takeOver("2,3", "3")).rejects.toThrow("rotation.generations 2,3");
-  await expect(takeOver("2")).rejects.toThrow("rotation.generations 2");
-  await expect(takeOver(undefined, "2")).rejects.toThrow("config rm");
-  await expect(takeOver("2,3", "2,3")).resolves.toMatchObject({ rotation: { generations: "2,3" } });
-  await expect(takeOver(undefined)).resolves.toMatchObject({ rotation: {} });
+/** Checks the setting against a running layer, whose last update has completed unless `completed` differs. */
+function change(
+  begun: string | undefined,
+  generations: string | undefined,
+  { completed = begun, ...more }: Layer = {},
+) {
+  const notes: Record<string, unknown> = { [rotationMark.name]: begun, [rotationRecord.name]: completed };
+  const read = ({ metadata: { name } }: { metadata: { name: string } }) =>
+    Promise.resolve(
+      name === "shared-config" ? {} : (notes[name] ?? undefined) && { data: { generations: notes[name] } },
+    );
+  return checkGenerations({ read, owner: {}, ...more } as unknown as LiveLayer, at(generations));
+}
+
+interface Layer {
+  readonly completed?: string | null | undefined;
+  readonly owner?: undefined;
+  readonly former?: object;
+}
+
+describe("a change of the generations", () => {
+  test.each([
+    [undefined, undefined],
+    [undefined, "1"],
+    [undefined, "1,2"],
+    ["1", "1,2"],
+    ["1,2", "2"],
+    ["1,2", "2,3"],
+    ["2", "2"],
+    ["9", "9,10"],
+  ])("from %s to %s is accepted", async (from, to) => {
+    await expect(change(from, to)).resolves.toBeUndefined();
+  });
+
+  test.each([
+    [undefined, "2", "1,2"],
+    ["1", "2,3", "1,2"],
+    ["2", "3", "2,3"],
+    ["2", "1,2", "2,3"],
+    ["2,3", "2", "3"],
+    ["2,3", "4,5", "3"],
+    ["3", undefined, "3"],
+  ])("from %s to %s is refused, and %s is suggested", async (from, to, fix) => {
+    await expect(change(from, to)).rejects.toThrow(`rotation.generations ${fix}\``);
+  });
+
+  test("after an interrupted update is refused until that update has been repeated", async () => {
+    await expect(change("1,2", "2", { completed: null })).rejects.toThrow("the update to 1,2 has not finished");
+    await expect(change("2,3", "2", { completed: "2" })).rejects.toThrow("the update to 2,3 has not finished");
+    await expect(change("2,3", "2,3", { completed: "2" })).resolves.toBeUndefined();
+  });
+
+  test("back to 1 warns of the applications that will fail", async () => {
+    const warn = jest.spyOn(log, "warn").mockResolvedValue();
+    await change("1,2", "1");
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("revokes generation 2 at once"));
+  });
+
+  test("is free in a new layer, which may be rebuilt from backups", async () => {
+    await expect(change(undefined, "5", { owner: undefined })).resolves.toBeUndefined();
+  });
+
+  test("is refused in a takeover, which keeps the passwords that it finds", async () => {
+    const former = {};
+    await expect(change("2,3", "3", { former })).rejects.toThrow("rotation.generations 2,3");
+    await expect(change("3", "3", { former, completed: "2,3" })).rejects.toThrow("rotation.generations 2,3");
+    await expect(change("2", undefined, { former })).rejects.toThrow("rotation.generations 2");
+    await expect(change(undefined, "2", { former })).rejects.toThrow("config rm");
+    await expect(change("2,3", "2,3", { former })).resolves.toBeUndefined();
+    await expect(change(undefined, undefined, { former })).resolves.toBeUndefined();
+  });
 });
 
 describe("the setting", () => {

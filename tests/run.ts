@@ -15,22 +15,23 @@ import { runSuite } from "./runner/e2e.ts";
 import { runReleaseGate, runStale } from "./runner/from-record.ts";
 import { integrationSteps } from "./runner/integration.ts";
 import { linterSteps } from "./runner/linters.ts";
-import { passesFile } from "./runner/passes.ts";
+import { type Pass, passesFile, readPasses } from "./runner/passes.ts";
 import { Recorder } from "./runner/recorder.ts";
 import { type Part, Results } from "./runner/results.ts";
+import { minutesOf } from "./runner/stale.ts";
 import { commandStep, interruption, type Perform, type Step } from "./runner/step.ts";
 import { unitSteps } from "./runner/unit.ts";
 import { releaseGate, type Suite, suites } from "./suites.ts";
 
 const logs = join(checkout, ".state", "test");
 
-function lineOf(suite: Suite): string {
-  const { name, minutes = "", covers } = suite;
+function lineOf(suite: Suite, passes: ReadonlyMap<string, Pass>): string {
+  const { name, covers } = suite;
   const mark = releaseGate.includes(suite) ? "*" : " ";
-  return `${mark} ${name.padEnd(24)}${String(minutes).padStart(2)}  ${covers.join(", ")}`;
+  return `${mark} ${name.padEnd(24)}${String(minutesOf(suite, passes)).padStart(2)}  ${covers.join(", ")}`;
 }
 
-const help = `Usage: npm test [-- rest | full | TIER... [NAME...]] [--keep] [-t TEXT]
+const help = (passes = readPasses(checkout)) => `Usage: npm test [-- rest | full | TIER... [NAME...]] [--keep] [-t TEXT]
        npm test -- e2e --context NAME [--stack local-production]
        npm test -- release
        npm test -- stale [--minutes N]
@@ -59,7 +60,7 @@ They need only Node. A tier that this machine cannot run fails.
   --help       this text
 
 Suites, their minutes on two cores, and what they cover:
-${suites.map(lineOf).join("\n")}
+${suites.map((suite) => lineOf(suite, passes)).join("\n")}
 
 Suite production-gate starts a production layer and sends data through each store. It runs only if it is named.
 
@@ -88,7 +89,7 @@ async function main(args: readonly string[]): Promise<number> {
     },
   });
   if (values.help === true) {
-    process.stdout.write(help);
+    process.stdout.write(help());
     return 0;
   }
   requireOneValue(tokens);

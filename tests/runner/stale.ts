@@ -17,6 +17,9 @@ export interface Standing {
 /** What suites aim at, for one that has never been measured. */
 const usualMinutes = 30;
 
+export const minutesOf = (suite: Suite, passes: ReadonlyMap<string, Pass>): number =>
+  passes.get(suite.name)?.minutes ?? suite.minutes ?? usualMinutes;
+
 /** A changed test has not passed yet, so a suite also depends on its own files and its stack's file. */
 const pathsOf = ({ covers, files, stack }: Suite): string[] => [
   ...covers,
@@ -28,7 +31,7 @@ function standings(root: string, suites: readonly Suite[]): Standing[] {
   const passes = readPasses(root);
   return suites.map((suite) => {
     const pass = passes.get(suite.name);
-    const minutes = pass?.minutes ?? suite.minutes ?? usualMinutes;
+    const minutes = minutesOf(suite, passes);
     if (pass === undefined) return { suite, minutes, reason: "no pass is recorded" };
     if (findCommit(root, pass.commit) === undefined)
       return {

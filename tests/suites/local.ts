@@ -4,7 +4,6 @@ import { ofClients, ofParameters, ofRotation, ofTls, policyTests, type Suite } f
 export const localSuites: readonly Suite[] = [
   {
     name: "core",
-    minutes: 14,
     stack: "local",
     hasDefaultCapture: true,
     files: [
@@ -41,7 +40,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-postgresql",
-    minutes: 10,
     stack: "local",
     files: ["postgresql-failures", "postgresql-lost-server", "postgresql-pooler", "postgresql-promotion"],
     covers: [
@@ -73,7 +71,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-develop",
-    minutes: 8,
     stack: "local",
     hasDefaultCapture: true,
     settings: forHostService,
@@ -110,7 +107,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-updates",
-    minutes: 17,
     stack: "local",
     files: ["interrupted-up", "refused-pods", "wrong-image"],
     covers: [
@@ -161,26 +157,17 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-tls",
-    minutes: 26,
     stack: "local",
     startsEmpty: true,
     files: ["tls-steps"],
     covers: ofTls,
   },
   {
-    name: "local-certificates",
-    minutes: 15,
-    stack: "local",
-    startsEmpty: true,
-    files: ["tls-required"],
-    covers: ofTls,
-  },
-  {
     name: "local-clocks",
-    minutes: 13,
+    minutes: 18,
     stack: "local",
     startsEmpty: true,
-    files: ["tls-renewal"],
+    files: ["tls-renewal", "tls-required"],
     covers: ofTls,
   },
   {
@@ -194,7 +181,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-defaults",
-    minutes: 15,
     stack: "local",
     nodes: 3,
     startsEmpty: true,
@@ -210,7 +196,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-gitlab",
-    minutes: 10,
     stack: "local",
     startsEmpty: true,
     files: ["pipeline"],
@@ -218,7 +203,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "install",
-    minutes: 17,
     stack: "local",
     startsEmpty: true,
     files: ["production/own-configuration", "quickstart", "given-namespaces", "own-cluster"],
@@ -235,16 +219,14 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "migrate",
-    minutes: 20,
     stack: "local",
     startsEmpty: true,
     hasDefaultCapture: true,
-    files: ["upgrade", "hand-made"],
+    files: ["upgrade", "first-release", "hand-made"],
     covers: ["components/ownership", "components/kubernetes/client", "docs/install.md", "docs/existing-layer.md"],
   },
   {
     name: "policy-pack",
-    minutes: 11,
     stack: "local",
     startsEmpty: true,
     files: [policyTests, "package"],

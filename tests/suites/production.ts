@@ -6,7 +6,6 @@ const production = (...files: readonly string[]) => files.map((file) => `product
 export const productionSuites: readonly Suite[] = [
   {
     name: "production-install",
-    minutes: 18,
     stack: "local-production",
     files: production(
       "provision",
@@ -21,14 +20,12 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-takeover",
-    minutes: 17,
     stack: "local-production",
     files: production("ownership"),
     covers: ["components/ownership", "docs/existing-layer.md"],
   },
   {
     name: "production-recovery",
-    minutes: 26,
     stack: "local-production",
     settings: fewerReplicas,
     files: production("postgresql-recovery"),
@@ -76,7 +73,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-disaster",
-    minutes: 25,
     stack: "local-production",
     startsEmpty: true,
     files: production("lost-cluster"),
@@ -84,7 +80,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-failover",
-    minutes: 19,
     stack: "local-production",
     files: production(
       "postgresql-rotation",
@@ -97,7 +92,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-gaps",
-    minutes: 34,
     stack: "local-production",
     settings: { ...fewOtherPods, "debezium.workers": 2 },
     files: production("cdc-completeness"),
@@ -105,7 +99,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-chaos",
-    minutes: 13,
     stack: "local-production",
     settings: { ...forWriters, ...forLedger },
     files: production("overlapping-faults"),
@@ -139,14 +132,12 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-search",
-    minutes: 25,
     stack: "local-production",
     files: production("search", "monitoring", "runbook"),
     covers: ["components/stores/search", "components/layer/monitoring", "tools/local/monitoring", "docs/on-call.md"],
   },
   {
     name: "production-freshness",
-    minutes: 34,
     stack: "local-production",
     startsEmpty: true,
     files: production("last-release", "stalled-flow"),
@@ -160,7 +151,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-settings",
-    minutes: 23,
     stack: "local-production",
     settings: fewerReplicas,
     files: production("client-rights", "server-parameters", "postgresql-backup"),
@@ -190,7 +180,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-certificates",
-    minutes: 22,
     stack: "local-production",
     startsEmpty: true,
     settings: fewerReplicas,
@@ -199,7 +188,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-develop",
-    minutes: 12,
     stack: "local-production",
     settings: {
       ...fewerReplicas,
@@ -213,12 +201,13 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-nodes",
-    minutes: 25,
     stack: "local-production",
     nodes: 3,
-    files: production("drains-moving-volumes", "dead-node"),
+    files: production("drains-zonal-volumes", "drains-moving-volumes", "dead-node"),
     covers: [
       "components/layer/placement",
+      "components/layer/operators",
+      "components/stores/debezium",
       "components/kubernetes/update",
       "components/stores/redis",
       "components/stores/postgresql/cloudnative-pg",
@@ -252,7 +241,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-capture",
-    minutes: 20,
     stack: "local-production",
     nodes: 3,
     settings: forWriters,
@@ -260,21 +248,7 @@ export const productionSuites: readonly Suite[] = [
     covers: ["components/stores/debezium"],
   },
   {
-    name: "production-zones",
-    minutes: 17,
-    stack: "local-production",
-    nodes: 3,
-    files: production("drains-zonal-volumes"),
-    covers: [
-      "components/layer/placement",
-      "components/layer/operators",
-      "components/stores/postgresql/cloudnative-pg",
-      "components/stores/debezium",
-    ],
-  },
-  {
     name: "production-pair",
-    minutes: 15,
     stack: "local-production",
     nodes: 2,
     startsEmpty: true,
@@ -301,7 +275,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-migrate",
-    minutes: 26,
     stack: "local-production",
     nodes: 3,
     startsEmpty: true,

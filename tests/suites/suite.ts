@@ -4,7 +4,7 @@ export interface Suite {
   /** For `npm test -- e2e NAME`. It is no part of a file's name, since such a word selects files. */
   readonly name: string;
   readonly stack: "local" | "local-production";
-  /** Its usual duration on two cores with warm caches. The runner prefers the duration of a recorded pass. */
+  /** An estimate of its duration on two cores, until a pass is recorded. */
   readonly minutes?: number;
   /** As `npm start -- --nodes`. @default 1 */
   readonly nodes?: number;

@@ -1,19 +1,40 @@
+/** A layer that begins at `required`, with certificates that are about to end. */
+import { mandatoryPolicies } from "../../../tools/launcher/pulumi/policy-pack.ts";
 import { eventually } from "../../support/eventually.ts";
-import { launch } from "../support/launcher.ts";
+import { launch, tryLaunch } from "../support/launcher.ts";
 import { allReady } from "../support/nodes/placement.ts";
-import { Writers } from "../support/nodes/writers.ts";
+import { configureWriters, Writers } from "../support/nodes/writers.ts";
 import { backUp, restore } from "../support/production/backup-jobs.ts";
 import { archiveAll, backups, primaryOf } from "../support/production/backups.ts";
 import { deleteByForce, primaryPod, sql, sqlIn } from "../support/production/cluster.ts";
 import { configure, pulumi } from "../support/stack.ts";
-import { describeRequiredTls } from "../support/tls/required.ts";
+import { expectToolsToConnect, up } from "../support/tls/checks.ts";
 
 const writers = new Writers();
 const connect = (store: string, ...args: string[]) => launch(["connect", store, "--", ...args]);
 
-// Leaves room on the node for the recovered cluster.
-beforeAll(() => configure("kafka.resources.requests.cpu", "50m"));
-describeRequiredTls(writers, 9);
+/** The life of the first certificates: more than the first update takes. */
+const minutes = 9;
+
+beforeAll(async () => {
+  // Leaves room on the node for the recovered cluster.
+  await configure("kafka.resources.requests.cpu", "50m");
+  await configureWriters();
+  await configure("tls.mode", "required");
+  await configure("clients.reports.redis.prefixes[0]", "reports:");
+  await configure("clients.reports.typesense.search[0]", "products");
+  await up(730 - minutes / 24 / 60, ...mandatoryPolicies);
+  await writers.start();
+});
+afterAll(() => writers.remove());
+
+test("one update heals a layer whose certificates have expired", async () => {
+  const hasExpired = async () => /^tls +expired/m.test((await tryLaunch(["status"])).stdout);
+  await eventually(hasExpired, { timeout: minutes * 60, interval: 15 });
+  expect(await up()).toContain("restarts all servers at once");
+  expect(await writers.losses()).toEqual([]);
+  await expectToolsToConnect();
+});
 
 test("a failover loses nothing", async () => {
   await allReady();

@@ -1,6 +1,8 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { checkout } from "../../../tools/launcher/versions.ts";
+import { readPasses } from "../../runner/passes.ts";
+import { minutesOf } from "../../runner/stale.ts";
 import { policyTests, releaseGate, suites } from "../../suites.ts";
 
 const listed = suites.flatMap(({ files }) => files);
@@ -36,7 +38,8 @@ test("covered paths are written as git prints them, or no change would match the
   expect(suites.flatMap(({ covers }) => covers).filter((path) => /^\.?\/|\/$/.test(path))).toEqual([]);
 });
 
-test("the gate of a release has its ten suites, which need no variable and fit into four hours", () => {
-  expect(releaseGate.filter(({ needs }) => needs === undefined)).toHaveLength(10);
-  expect(releaseGate.reduce((sum, { minutes = Infinity }) => sum + minutes, 0)).toBeLessThanOrEqual(240);
+test("the gate of a release has its twelve suites, which need no variable and fit into four hours", () => {
+  expect(releaseGate.filter(({ needs }) => needs === undefined)).toHaveLength(12);
+  const passes = readPasses(checkout);
+  expect(releaseGate.reduce((sum, suite) => sum + minutesOf(suite, passes), 0)).toBeLessThanOrEqual(240);
 });

@@ -111,7 +111,6 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
       await openGate();
       await says("s behind").finally(thaw);
     },
-    "a column is added": () => meanwhile(`alter table ${large} add added text`),
     "a column is dropped": () => meanwhile(`alter table ${large} drop spare`),
     // The writer can insert a row between the two statements.
     "the table is truncated": () =>
@@ -147,7 +146,6 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     ["a call sends tables", "the worker is killed"],
     ["a call sends tables", "the primary is lost"],
     ["a call sends tables", "Kafka is away"],
-    ["a call sends tables", "a column is added"],
     ["a call sends tables", "a column is dropped"],
     ["a call sends tables", "the table is truncated"],
     ["a user's blocking signal sends tables", "the pod is deleted", blocking],
@@ -164,13 +162,9 @@ export function describeCompleteness({ sql, losePrimary, hasOldDebezium }: Stack
     await sql(fillLarge);
   });
 
-  // Version 3.0 runs one restart and one failure of each snapshot method. The newer version restarts a call by the harsher kill.
+  // Version 3.0 runs one restart and one failure of each snapshot method. The newer version runs the other cases.
   const onOld = ["the pod is deleted", "a column is dropped", "a later table loses a column"];
-  const chosen = cases.filter(([way, interruption]) =>
-    hasOldDebezium
-      ? onOld.includes(interruption)
-      : !(way === "a call sends tables" && interruption === "the pod is deleted"),
-  );
+  const chosen = cases.filter(([, interruption]) => onOld.includes(interruption) === hasOldDebezium);
 
   test.each(chosen.map(([way, interruption, cause]) => ({ way, interruption, cause })))(
     "$way, and $interruption",

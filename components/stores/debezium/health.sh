@@ -98,7 +98,7 @@ exception() {
   printf '%s\n' "$first" | sed 's/\\"/"/g; s/\\t/ /g'
 }
 
-# culprit EXCEPTION: prints the table that made the task fail, and the fix, if the logs name a table. The exception itself never does.
+# culprit EXCEPTION: prints the table that made the task fail, and the fix, if the logs name a table. Few exceptions do so themselves.
 culprit() {
   case $1 in
     *'null used for required field: "'* | *'null value for field that is required'*)
@@ -107,6 +107,9 @@ culprit() {
       sed -n -e "s/^Failed to properly convert data value for '\(.*\)' of type .*/\1:/p" \
         -e 's/^No converter found for column \(.*\) of type .*/\1:/p' "$LOGS/columns.log" 2>/dev/null |
         grep -F -e "$field:" | tail -n 1 | sed -e 's/"/""/g' -e 's/^\([^.]*\)\.\(.*\)\.\(.*\):$/'"$unconverted/"
+      ;;
+    *'is referenced as PRIMARY KEY, but a matching column is not defined in table'*)
+      printf '%s ' 'Debezium takes a unique index on an expression as the key of the table below. Add a primary key, or drop that index.'
       ;;
     *RecordTooLargeException*)
       sed -n 's/.*failed to send record to \([A-Za-z0-9._-]*\):.*/'"$too_large/p" "$problems" 2>/dev/null | tail -n 1

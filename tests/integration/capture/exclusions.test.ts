@@ -23,9 +23,11 @@ const exclude = (...entries: readonly string[]) =>
   superuser(`call debezium.set_exclusions($$${JSON.stringify(entries)}$$); select debezium.read_journal(true)`);
 const notices = () => superuser("select * from debezium.notices()");
 const exposures = async () => (await problems()).filter((line) => line.startsWith("the excluded"));
+/** The topics for which `status` fails after their exposure has ended. */
+const leaked = async () => /(?<=^the topics of ).*(?= must be assumed)/m.exec((await problems()).join("\n"))?.[0];
 const forget = () =>
   superuser(`select debezium.beat(); delete from debezium.request; delete from debezium.notice;
-             delete from debezium.lost_slot; delete from debezium.exposed_topic`);
+             delete from debezium.lost_slot; delete from debezium.exposed_topic; update debezium.declaration set unfiltered = '{}'`);
 
 beforeEach(async () => {
   await exclude(...usual);
@@ -70,7 +72,7 @@ test.each([
 
   await exclude(...usual, entry);
   expect(await exposures()).toEqual([]);
-  expect(await notices()).toContainEqual(expect.stringContaining(`could reach the topics of ${table}.`));
+  expect(await superuser("select name from debezium.exposed_topic")).toEqual([table]);
 });
 
 const outside = (partition: string) => `create table away.tokens (id int, hash text) partition by list (id);
@@ -121,19 +123,19 @@ test("a concurrent detach that was interrupted fails the check", async () => {
   expect(await detach).toContain("canceling");
   await other("rollback");
   await superuser("select debezium.beat()");
-  expect(await superuser("table debezium.exposed_topic")).toEqual(["sale.part"]);
+  expect(await superuser("select name from debezium.exposed_topic")).toEqual(["sale.part"]);
   expect(await exposures()).toEqual([expect.stringContaining("add sale.part to")]);
 });
 
 test.each([
   ["fails the check", "select", "the excluded sale.users.hash can be part of the message keys"],
-  ["leaves a notice when it is dropped", "drop index sale.failed", "could reach the topics of sale.users."],
+  ["still fails it when it is dropped", "drop index sale.failed", "the topics of sale.users must be assumed"],
 ])("the index of a failed concurrent build %s", async (_, statement, expected) => {
   await migrate(`${keyless}; insert into sale.users values (2, 'a')`);
   await forget();
   await expect(app("create unique index concurrently failed on sale.users (hash)")).rejects.toThrow("could not create");
   await app(statement);
-  expect([...(await problems()), ...(await notices())]).toContainEqual(expect.stringContaining(expected));
+  expect(await problems()).toContainEqual(expect.stringContaining(expected));
 });
 
 test.each([
@@ -169,7 +171,7 @@ test("until the connector has a new entry too, the check fails and the snapshot 
   expect(await snapshotsWith(usual)).toEqual(["0"]);
   expect(await problems()).toContainEqual(expect.stringMatching(/^Debezium does not exclude sale.users.mật' yet/));
   expect(await snapshotsWith(wanted)).toEqual(["1"]);
-  expect((await problems()).join()).not.toContain("exclude");
+  expect((await problems()).join()).not.toContain("does not exclude");
 });
 
 test("a renamed schema fails the check when it is missing, and when its tables are captured under the new name", async () => {
@@ -187,6 +189,7 @@ test("a renamed schema fails the check when it is missing, and when its tables a
 const shadow = "create table sale.shadow (like sale.users)";
 const fill = "insert into sale.shadow values (2, 'b')";
 const attach = "alter table sale.users attach partition sale.shadow for values in (2)";
+const addHash = "alter table sale.users add hash text";
 const swap = "drop table sale.users; alter table sale.shadow rename to users";
 
 test.each([
@@ -202,28 +205,109 @@ test.each([
   ["is attached while it is empty", [], shadow, attach, false],
   ["was excluded first", ["sale.shadow"], `${shadow}; ${fill}`, swap, false],
   ["had its column excluded first", ["sale.shadow.hash"], `${shadow}; ${fill}`, swap, false],
+  ["gets the column later", [], "create table sale.shadow as select 1 as id", `${swap}; ${addHash}`, false],
 ])(
-  "the notice names the former topic of a table that %s only if it got values",
+  "the check fails for the former topic of a table that %s only if it got values",
   async (_, more, before, migration, isNamed) => {
     await exclude(...usual, ...more);
     await migrate(`${partitioned("users", "hash text")}; ${before}`);
     await forget();
     await migrate(migration);
-    const named = async () => (await notices()).join().match(/(?<=could reach the topics of ).*?(?=\. This)/g);
-    expect(await named()).toEqual(isNamed ? ["sale.shadow"] : null);
+    expect(await leaked()).toBe(isNamed ? "sale.shadow" : undefined);
     await forget();
     await app("alter table sale.users add later int");
-    expect(await named()).toBeNull();
+    expect(await superuser("table debezium.exposed_topic")).toEqual([]);
   },
 );
 
-test("a rename that one transaction makes and hides leaves a notice", async () => {
-  await app(`alter table sale.users rename hash to old; alter table sale.users add hash text;
-             update sale.users set hash = md5(old); alter table sale.users drop old`);
-  const notice = (await notices()).find((line) => line.includes("could reach the topics of sale.users."));
-  expect(notice).toContain("This list omits topics that got values before you excluded them");
-  await follow(notice);
+const copyColumn =
+  "alter table sale.users add copy text; update sale.users set copy = hash; alter table sale.users drop hash";
+const swapColumn = `${copyColumn}; alter table sale.users rename copy to hash`;
+const [rename, undo] = ["alter table sale.users rename hash to h", "alter table sale.users rename h to hash"];
+const write = "insert into sale.users values (2, 'b')";
+const detach = `${partitioned("users", "hash text")}; alter table sale.users detach partition sale.part`;
+
+test.each([
+  [`${rename}; ${write}; ${undo}`, "sale.users"],
+  [`begin; ${rename}; ${write}; ${undo}; commit`, "sale.users"],
+  [
+    `begin; ${rename}; ${addHash}; update sale.users set hash = md5(h); alter table sale.users drop h; commit`,
+    "sale.users",
+  ],
+  [`${rename}; ${write}; truncate sale.users; ${undo}`, "sale.users"],
+  [`${detach}; insert into sale.part values (2, 'b'); drop table sale.part`, "sale.part"],
+  [swapColumn, "sale.users"],
+])("`%s` fails the check until a person dismisses it, although nobody saw the exposure", async (migration, topic) => {
+  await migrate(migration);
+  await superuser("select debezium.beat()");
+  expect([await exposures(), await leaked()]).toEqual([[], topic]);
+  await follow((await problems()).find((line) => line.includes("must be assumed")));
+  await superuser("select debezium.read_journal(true)");
+  expect(await leaked()).toBeUndefined();
+});
+
+test("another session's write counts before PostgreSQL's statistics have it", async () => {
+  await app(rename);
+  await other(write);
+  await app(undo);
+  expect(await leaked()).toBe("sale.users");
+});
+
+test.each([
+  [`${detach}; drop table sale.part`, "sale.part"],
+  [
+    `${partitioned("users", "hash text")}; begin; alter table sale.users detach partition sale.part; alter table sale.users attach partition sale.part default; commit`,
+    "sale.part",
+  ],
+  [
+    `create unique index on sale.users (hash); begin; ${keyless}; alter table sale.users add primary key (id); commit`,
+    "sale.users",
+  ],
+  [`truncate sale.users; ${rename}; ${undo}`, "sale.users"],
+])("`%s` writes no row during its exposure, and gives only a notice", async (migration, topic) => {
+  for (const statement of migration.split(";")) {
+    await app(statement);
+    await superuser("select debezium.beat()");
+  }
+  expect([await exposures(), await leaked()]).toEqual([[], undefined]);
+  await follow((await notices()).find((line) => line.includes(`could reach the topics of ${topic}.`)));
+  expect(await superuser("table debezium.exposed_topic")).toEqual([]);
+});
+
+test.each([
+  ["was excluded first", ["sale.users.copy"], swapColumn],
+  ["has no rows", [], `truncate sale.users; ${swapColumn}`],
+])("a column that gets an excluded name exposes nothing if it %s", async (_, more, migration) => {
+  await exclude(...usual, ...more);
+  await migrate(migration);
   expect([await problems(), await superuser("table debezium.exposed_topic")]).toEqual([[], []]);
+});
+
+test.each(["sale.orders", "sale.orders.note"])(
+  "the new entry %s for a table that was once renamed is no failure",
+  async (entry) => {
+    await migrate("create table sale.carts as select 'a' as note; alter table sale.carts rename to orders");
+    const connector = sessionOf("cdc_user");
+    await connector(heartbeat(debezium.parse({ exclude: usual })));
+    await forget();
+    await exclude(...usual, entry);
+    await connector(heartbeat(debezium.parse({ exclude: usual })));
+    expect(await superuser("select name from debezium.exposed_topic where not has_values")).toEqual(["sale.carts"]);
+  },
+);
+
+test.each([
+  ["sale.tokens", "the excluded sale.tokens can still reach Kafka in the topic of sale.part,"],
+  ["sale.tokens.hash", "the topics of sale.part must be assumed"],
+])("a partition with a topic of its own fails the check when a rename puts it under %s", async (entry, expected) => {
+  await exclude(...usual, entry);
+  await migrate(`${outside("sale.part")}; insert into away.tokens values (1, 'a')`);
+  expect(await problems()).toEqual([]);
+  await app("alter table sale.part rename to tokens");
+  expect(await problems()).toEqual([expect.stringContaining(expected)]);
+  // The heartbeat forgets the name after it has restarted the task.
+  await superuser("delete from debezium.former_name");
+  expect(await leaked()).toBe("sale.part");
 });
 
 test.each([
@@ -329,8 +413,10 @@ test("the upgrade from 0.8.0 keeps a renamed column, and finds a partition that 
   runJob(entries, "b145a610");
   await migrate(`${outside("sale.part")}; alter table sale.users rename hash to digest`);
   await superuser("select debezium.beat()");
+  await superuser("insert into debezium.exposed_topic values ('sale.earlier')");
   expect(await exposures()).toHaveLength(1);
   runJob(entries);
+  expect(await notices()).toContainEqual(expect.stringContaining("could reach the topics of sale.earlier."));
   expect(await problems()).toEqual([
     expect.stringContaining("add sale.part to"),
     expect.stringContaining("add sale.users.digest to"),

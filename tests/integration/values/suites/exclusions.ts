@@ -133,8 +133,15 @@ export function testExclusions(capture: Capture): void {
     expect(await capture.problems()).toEqual([expect.stringContaining("part of the message keys of sale.keyless")]);
   });
 
-  test("a table that gets an excluded name fails `status` until Debezium has forgotten its former name", async () => {
-    await capture.write("create table sale.logins (token text primary key)");
+  test.each([
+    ["table", "create table sale.logins (token text primary key)"],
+    [
+      "partition",
+      `create schema test; create table test.logins (token text primary key) partition by list (token);
+      create table sale.logins partition of test.logins default`,
+    ],
+  ])("a %s that gets an excluded name fails `status`, and Debezium forgets its former name", async (_, creation) => {
+    await capture.write(creation);
     await capture.write("insert into sale.logins values ('public')");
     // In one transaction, so that the heartbeat cannot end the problem first.
     await capture.column("begin");
@@ -145,8 +152,10 @@ export function testExclusions(capture: Capture): void {
 
     await capture.until("select not exists (select from debezium.former_name)");
     await capture.write("insert into sale.sessions values ('s3cret')");
-    expect([leaks(), await capture.problems()]).toEqual([[], []]);
-    expect(await capture.notices()).toContainEqual(expect.stringContaining("could reach the topics of sale.logins."));
+    expect([leaks(), await capture.problems()]).toEqual([
+      [],
+      [expect.stringMatching(/^the topics of sale.logins must/)],
+    ]);
   });
 
   /** The tables whose latest messages have other keys than those by which the layer finds gaps. */

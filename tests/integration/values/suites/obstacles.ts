@@ -188,6 +188,18 @@ export function testObstacles(capture: Capture): void {
     expect(capture.copyOf(table)).toEqual([{ id: 1, theValue: null }]);
   });
 
+  test("when a unique index with a cast stops capture, the worker's check names the table and the way out", async () => {
+    await capture.write("create table sale.casts (id int not null); create unique index on sale.casts ((id::text))");
+    await expect(capture.restart()).rejects.toThrow("Capture has stopped");
+    pod.worker.answer(pod.status, [200, statusOf("RUNNING", { state: "FAILED", trace: capture.connector.failure })]);
+    const { code, output } = await pod.run("check.sh");
+    expect([code, output]).toEqual([1, expect.stringMatching(/Add a primary key.*sale\.casts/)]);
+
+    await capture.application.query("alter table sale.casts add primary key (id); insert into sale.casts values (1)");
+    await capture.restart();
+    expect(capture.copyOf("sale.casts")).toEqual([{ id: 1 }]);
+  });
+
   test("an enum without labels fails `status` only if it stops a start, and a label lets Debezium continue", async () => {
     const isOld = capture.version === "3.0";
     await capture.application.query("create type sale.empty as enum ()");

@@ -66,9 +66,8 @@ begin
   perform debezium.note_outdated(name, 'Debezium may have misread rows after an enum changed')
      from debezium.declared_table where case when id = any (misread) then debezium.may_have_rows(id) end;
   -- A shifted value can land in a column that is not excluded.
-  insert into debezium.exposed_topic
-  select name from debezium.known_table k join debezium.excluded_value on table_id = k.id where k.id = any (misread) and debezium.can_shift(k.id)
-  on conflict do nothing;
+  perform debezium.note_exposure(name, debezium.has_pages(k.id))
+     from debezium.known_table k join debezium.excluded_value on table_id = k.id where k.id = any (misread) and debezium.can_shift(k.id);
   delete from debezium.cached_enum;
   update debezium.reader set active_at = now();
 end $$;

@@ -11,10 +11,20 @@ create table if not exists debezium.excluded_value (
   entry text not null,
   carriers text[] not null default '{}',
   is_key boolean not null default false,
+  began timestamptz, -- This and the count of writes are those of the route with which the exposure began.
+  writes bigint,
   unique (table_id, number) deferrable
 );
 -- The tables whose topics may hold excluded values. Only a person can tell, so only a person deletes a row.
-create table if not exists debezium.exposed_topic (name text primary key);
+create table if not exists debezium.exposed_topic (
+  name text primary key,
+  has_values boolean not null default false -- The layer must assume that rows took the route, so `status` fails.
+);
+
+create or replace function debezium.note_exposure(topic text, has_values boolean) returns void
+  language sql set search_path = pg_catalog, pg_temp as $$
+  insert into debezium.exposed_topic as t values ($1, $2 is true) on conflict (name) do update set has_values = true where $2 and not t.has_values
+$$;
 
 create or replace function debezium.exposed_tables() returns setof text
   language sql stable set search_path = pg_catalog, pg_temp as 'select unnest(carriers) from debezium.excluded_value';
@@ -25,7 +35,10 @@ create or replace function debezium.follow_exclusions(tables oid[]) returns void
 declare
   entries constant text[] := debezium.exclusions();
   last_id constant bigint := (select coalesce(max(id), 0) from debezium.excluded_value);
+  last_statement constant bigint := (select max(id) from debezium.route_change);
+  migrated oid[] := '{}';
   seen debezium.route_change;
+  gone debezium.excluded_value;
 begin
   delete from debezium.excluded_value where entry <> all (entries);
   update debezium.excluded_value
@@ -37,28 +50,41 @@ begin
     insert into debezium.excluded_value (table_id, number, table_oid, entry)
     select seen.table_id, seen.number, seen.table_id, seen.entry
      where seen.entry = any (entries) and not exists (select from debezium.excluded_value where (table_id, number) = (seen.table_id, seen.number));
-    -- known_table does not have the partitions that have topics of their own.
-    perform debezium.note_former_name(table_id, carrier) from debezium.excluded_value, unnest(carriers) carrier
-      where (table_id, number) = (seen.table_id, seen.number) and carrier <> all (seen.carriers) and pg_partition_root(table_id) <> table_id
-        and carrier <> array_to_string(debezium.address_of(table_id), '.');
+    if found and seen.id <= last_statement then
+      migrated := migrated || seen.table_id;
+    end if;
+    -- An exposure ends here. Other sessions can have written unseen, unless one transaction held the table's lock all the time, or the
+    -- table has no pages. A drop leaves none, so that a job which detaches and drops a partition does not need a person every month.
+    perform debezium.note_exposure(carrier, writes is distinct from seen.writes or seen.has_pages and began <> seen.began),
+            -- known_table does not have the partitions that have topics of their own.
+            case when pg_partition_root(table_id) <> table_id and carrier <> array_to_string(debezium.address_of(table_id), '.')
+                 then debezium.note_former_name(table_id, carrier, null) end
+       from debezium.excluded_value, unnest(carriers) carrier
+      where table_id = seen.table_id and number = coalesce(seen.number, number) and carrier <> all (seen.carriers);
     update debezium.excluded_value
-       set (column_name, entry, carriers, is_key) = (seen.column_name, coalesce(seen.entry, entry), seen.carriers, seen.is_key)
-     where (table_id, number) = (seen.table_id, seen.number);
+       set (column_name, entry, carriers, is_key) = (seen.column_name, coalesce(seen.entry, entry), seen.carriers, seen.is_key),
+           began = case when carriers = '{}' then seen.began else began end, writes = case when carriers = '{}' then seen.writes else writes end
+     where table_id = seen.table_id and number = coalesce(seen.number, number);
     if found then
-      insert into debezium.exposed_topic select unnest(seen.carriers) on conflict do nothing;
+      perform debezium.note_exposure(unnest(seen.carriers), false);
     end if;
   end loop;
   -- Every table has the system column ctid.
-  delete from debezium.excluded_value
-   where not exists (select from pg_attribute where attrelid = table_id and attnum = coalesce(nullif(number, 0), -1) and not attisdropped);
-  -- A table that comes under an exclusion, by an attach or a rename, has left its rows in its former topic. Either fact can be read first,
-  -- and only a new one counts, so that a dismissed notice does not return.
-  insert into debezium.exposed_topic
-  select f.name from debezium.former_name f join debezium.excluded_value v using (table_id)
-   where (v.id > last_id or f.left_at >= now())
-     and not entries && array[lower(f.name collate "C"), lower(concat_ws('.', f.name, v.column_name) collate "C")]
-     and not exists (select from debezium.known_table k where k.name = f.name and not k.left_rows)
-  on conflict do nothing;
+  for gone in
+    delete from debezium.excluded_value
+     where not exists (select from pg_attribute where attrelid = table_id and attnum = coalesce(nullif(number, 0), -1) and not attisdropped)
+    returning *
+  loop
+    perform debezium.note_exposure(unnest(gone.carriers), debezium.has_pages(gone.table_id) or gone.writes <> debezium.count_writes(gone.table_id));
+  end loop;
+  -- A table that comes under an exclusion has left its rows in its former topic. That is a failure after an attach or a rename, but not
+  -- after a new entry. Either fact can be read first, and only a new one counts, so that a dismissed problem does not return.
+  perform debezium.note_exposure(f.name, v.table_id = any (migrated) or f.left_at >= now() and t.name is null)
+     from debezium.former_name f join debezium.excluded_value v using (table_id) left join debezium.exposed_topic t using (name)
+    where (v.id > last_id or f.left_at >= now())
+      and exists (select from unnest(f.columns) sent where v.number = 0 or sent ^@ (quote_ident(v.column_name) || ' '))
+      and not entries && array[lower(f.name collate "C"), lower(concat_ws('.', f.name, v.column_name) collate "C")]
+      and not exists (select from debezium.known_table k where k.name = f.name and not k.left_rows);
 end $$;
 
 -- A row ends when its entry is removed, or when a person accepts a rename. Consumers' copies still lack the column in all earlier rows.
@@ -118,14 +144,27 @@ create or replace function debezium.problems_of_exclusions() returns setof text
    group by v.entry, e.is_key, is_declared order by 1
 $$;
 
+-- An exposure that has not ended is reported above, because it is too early to remove its values.
+create or replace function debezium.find_exposed_topics(has_values boolean) returns table (code text, message text)
+  language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+begin
+  return query
+    select 'topics-may-hold-excluded',
+           format(case when $1 then 'the topics of %s must be assumed to hold excluded values. Remove the values'
+                       else 'for a time, excluded values could reach the topics of %s. This list omits topics that got values before you'
+                            ' excluded them. If rows were written or sent then, remove the values' end
+                  || ' (docs/change-data-capture.md, "Exclude tables and columns"). Then dismiss this message: %s',
+                  debezium.listed(array_agg(name)),
+                  debezium.command('delete from debezium.exposed_topic where ' || case when $1 then 'has_values' else 'not has_values' end))
+      from debezium.exposed_topic t
+     where t.has_values = $1
+       and name not in (select debezium.exposed_tables() union select m.name from debezium.misnamed_tables() m where entry is not null)
+    having count(*) > 0;
+end $$;
+
 create or replace function debezium.notices_of_exclusions() returns table (code text, message text)
   language sql stable set search_path = pg_catalog, pg_temp set jit = off as $$
-  select 'topics-may-hold-excluded',
-         format('for a time, excluded values could reach the topics of %s. This list omits topics that got values before you excluded'
-                ' them. If rows were written or sent then, remove the values'
-                ' (docs/change-data-capture.md, "Exclude tables and columns"). Then dismiss this notice: %s',
-                debezium.listed(array_agg(name)), debezium.command('delete from debezium.exposed_topic'))
-    from debezium.exposed_topic where name not in (select debezium.exposed_tables()) having count(*) > 0
+  select * from debezium.find_exposed_topics(has_values => false)
   union all
   select 'exclusion-unused',
          format('no table or column matches %s in the setting debezium.exclude. Check the spelling, unless a migration will create it.'

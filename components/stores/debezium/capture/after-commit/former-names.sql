@@ -5,6 +5,7 @@
 create table if not exists debezium.former_name (
   table_id regclass,
   name text,
+  columns text[], -- As in known_table, if the table was there.
   left_at timestamptz not null default clock_timestamp(),
   is_passed boolean not null default false, -- Kafka has all changes under this name, so a new session does not meet the name again.
   primary key (table_id, name)
@@ -15,18 +16,18 @@ create or replace function debezium.address_of(table_id oid) returns text[]
   select (pg_identify_object_as_address('pg_class'::regclass, table_id, 0)).object_names
 $$;
 
-create or replace function debezium.note_former_name(table_id oid, name text) returns void
+create or replace function debezium.note_former_name(table_id oid, name text, columns text[]) returns void
   language sql set search_path = pg_catalog, pg_temp as $$
-  insert into debezium.former_name (table_id, name) select $1, $2 where debezium.address_of($1) is not null
-  on conflict (table_id, name) do update set (left_at, is_passed) = (default, default)
+  insert into debezium.former_name as f (table_id, name, columns) select $1, $2, $3 where debezium.address_of($1) is not null
+  on conflict (table_id, name) do update set (columns, left_at, is_passed) = (coalesce($3, f.columns), default, default)
 $$;
 
 -- The tables whose changes can reach a former topic now. `entry` is null unless the changes can have excluded values there.
-create or replace function debezium.misnamed_tables() returns table (name text, is_passed boolean, entry text)
+create or replace function debezium.misnamed_tables() returns table (table_id oid, name text, is_passed boolean, entry text)
   language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 begin
   return query
-    select f.name, f.is_passed, (
+    select f.table_id::oid, f.name, f.is_passed, (
              select min(v.entry) from debezium.excluded_value v
               where v.table_id = any (debezium.with_descendants(array[f.table_id::oid]))
                 and (v.number = 0 or lower(f.name || '.' || v.column_name collate "C") <> all (debezium.exclusions()))
@@ -38,7 +39,9 @@ end $$;
 create or replace function debezium.check_former_names(is_new_session boolean, confirmed timestamptz) returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
-  insert into debezium.exposed_topic select name from debezium.misnamed_tables() where entry is not null on conflict do nothing;
+  -- A new entry is no failure, and the update that brings it restarts the task.
+  perform debezium.note_exposure(name, debezium.has_pages(table_id) and not is_new_session and debezium.unfiltered_entries() = '{}')
+     from debezium.misnamed_tables() where entry is not null;
   delete from debezium.former_name where is_new_session and is_passed or debezium.address_of(table_id) is null;
   update debezium.former_name set is_passed = true where not is_passed and left_at < confirmed;
   -- A restart during a blocking snapshot can skip changes, so the restart is left to a later heartbeat.

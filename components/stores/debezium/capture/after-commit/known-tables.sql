@@ -32,7 +32,7 @@ declare
   has_rows constant boolean := change.has_rows or change.has_pages is true and not known.is_detached;
 begin
   -- A table that has kept its name and its place was removed from the settings, and that update restarts the task anyway.
-  perform debezium.note_former_name(known.id, known.name)
+  perform debezium.note_former_name(known.id, known.name, known.columns)
     where known.name <> array_to_string(debezium.address_of(known.id), '.') or pg_partition_root(known.id) <> known.id;
   update debezium.known_table
      set is_captured = false, id = null, columns = null, key = null, key_types = null,

@@ -56,6 +56,12 @@ begin
   return coalesce((pg_stat_file(pg_relation_filepath(table_id), true)).size, 0);
 end $$;
 
+create or replace function debezium.has_pages(table_id oid) returns boolean
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  return exists (select from unnest(debezium.with_descendants(array[table_id])) part where debezium.file_size(part) > 0);
+end $$;
+
 -- Whether a table, or one of its partitions, has rows. Returns true if that cannot be determined immediately.
 create or replace function debezium.may_have_rows(table_id oid) returns boolean
   language plpgsql set search_path = pg_catalog, pg_temp as $$

@@ -202,6 +202,7 @@ begin
   if event = 'sql_drop' then
     perform debezium.after_drop();
   else
+    perform debezium.record_renames() from debezium.declaration where exclusions <> '{}';
     perform debezium.after_command(
       array(select inhrelid from pg_inherits where inhparent = any (altered)),
       array(

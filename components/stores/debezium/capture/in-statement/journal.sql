@@ -28,12 +28,6 @@ create table if not exists debezium.table_change (
   key_types regtype[] -- This belongs to the shape too.
 );
 
-create or replace function debezium.has_pages(table_id oid) returns boolean
-  language plpgsql set search_path = pg_catalog, pg_temp as $$
-begin
-  return exists (select from unnest(debezium.with_descendants(array[table_id])) part where debezium.file_size(part) > 0);
-end $$;
-
 create or replace function debezium.record_shape(table_id oid, is_created boolean) returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
@@ -52,6 +46,7 @@ create or replace function debezium.record_drop(table_id oid, had_pages boolean,
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
   insert into debezium.table_change (kind, table_id, has_rows, has_pages) values ('drop', table_id, had_pages and not was_emptied, had_pages);
+  perform debezium.record_route(table_id, null, null, null, '{}', false) from debezium.declaration where exclusions <> '{}';
 end $$;
 
 create or replace function debezium.record_new_values(table_id oid, cause text, changed_columns name[]) returns void

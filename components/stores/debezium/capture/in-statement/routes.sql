@@ -100,16 +100,56 @@ create table if not exists debezium.route_change (
   carriers text[] not null, -- The tables whose topics get its values.
   is_key boolean not null
 );
+-- These columns show whether rows were written between two routes. Release 0.8.0 did not have them. A route without a number is a drop.
+select 'alter table debezium.route_change add began timestamptz default now(), add has_pages boolean, add writes bigint, alter number drop not null'
+ where pg_temp.lacks_column('debezium.route_change', 'writes')
+\gexec
+
+-- The count is exact for this session, but lacks what other sessions have written in the last few seconds.
+create or replace function debezium.count_writes(table_id oid) returns bigint
+  language sql set search_path = pg_catalog, pg_temp as $$
+  select pg_stat_get_tuples_inserted($1) + pg_stat_get_tuples_updated($1) + pg_stat_get_tuples_deleted($1)
+       + pg_stat_get_xact_tuples_inserted($1) + pg_stat_get_xact_tuples_updated($1) + pg_stat_get_xact_tuples_deleted($1)
+$$;
 
 create or replace function debezium.record_routes(table_id oid) returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  pages constant boolean := debezium.has_pages(table_id);
+  written constant bigint := debezium.count_writes(table_id);
 begin
-  insert into debezium.route_change (table_id, number, column_name, entry, carriers, is_key)
-  select record_routes.table_id, * from debezium.routes_of(record_routes.table_id);
+  insert into debezium.route_change (table_id, number, column_name, entry, carriers, is_key, has_pages, writes)
+  select record_routes.table_id, *, pages, written from debezium.routes_of(record_routes.table_id);
 end $$;
 
--- For a stable caller, which sees the routes from before its statement, but cannot write.
+-- For a stable caller, which sees the routes from before its statement, but cannot write. Nobody has seen such a route begin, so any
+-- row of the table may have taken it.
 create or replace function debezium.record_route(table_id oid, number smallint, column_name name, entry text, carriers text[], is_key boolean)
   returns void language sql set search_path = pg_catalog, pg_temp as $$
-  insert into debezium.route_change (table_id, number, column_name, entry, carriers, is_key) values ($1, $2, $3, $4, $5, $6)
+  insert into debezium.route_change (table_id, number, column_name, entry, carriers, is_key, writes)
+  values ($1, $2, $3, $4, $5, $6, case when not debezium.has_pages($1) then debezium.count_writes($1) end)
 $$;
+
+-- Records that these topics have had the values of a column, or of all columns if the number is null, in case an entry names them now.
+create or replace function debezium.record_former_carriers(table_id oid, number integer, carriers text[]) returns void
+  language sql set search_path = pg_catalog, pg_temp as $$
+  select debezium.record_route($1, r.number, r.column_name, r.entry, $3, false) from debezium.routes_of($1) r
+   where r.entry is not null
+     and coalesce(r.number = $2, lower(concat_ws('.', $3[1], r.column_name) collate "C") <> all (debezium.exclusions()))
+$$;
+
+-- The journal has the former names of captured tables, but not those of columns, or of partitions with topics of their own. This function
+-- is stable, so that it sees these names: see dispatcher.sql.
+create or replace function debezium.record_renames() returns void
+  language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+begin
+  perform debezium.record_former_carriers(objid, number, carriers)
+     from pg_event_trigger_ddl_commands(), debezium.routes_of(objid)
+    where object_type = 'table column' and number = objsubid and debezium.has_pages(objid);
+  perform debezium.record_former_carriers(objid, null, array[array_to_string(former, '.')])
+     from pg_event_trigger_ddl_commands() join pg_class c on c.oid = objid join pg_namespace n on n.oid = relnamespace,
+          lateral (select array[nspname, relname]::text[] collate "default" as former) address
+    where object_type = 'table' and relispartition
+      and case when former <> (pg_identify_object_as_address(classid, objid, 0)).object_names
+               then debezium.passes_filter(former) and debezium.arrives_by_own_name(objid) end;
+end $$;

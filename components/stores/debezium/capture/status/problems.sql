@@ -114,6 +114,7 @@ begin
   return query select * from debezium.find_unapplied_entries();
   return query select 'failure', 'excluded-values-exposed', debezium.problems_of_exclusions();
   return query select 'failure', 'excluded-values-exposed', debezium.problems_of_former_names();
+  return query select 'failure', * from debezium.find_exposed_topics(has_values => true);
   return query select 'failure', 'name-not-usable', n.problem from debezium.problems_of_all_names() n;
   return query select 'failure', 'capture-obstacle', debezium.problems_of_obstacles();
   return query select * from debezium.find_wrong_identities();

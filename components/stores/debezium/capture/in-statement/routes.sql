@@ -107,10 +107,11 @@ select 'alter table debezium.route_change add began timestamptz default now(), a
 
 -- The count is exact for this session, but lacks what other sessions have written in the last few seconds.
 create or replace function debezium.count_writes(table_id oid) returns bigint
-  language sql set search_path = pg_catalog, pg_temp as $$
-  select pg_stat_get_tuples_inserted($1) + pg_stat_get_tuples_updated($1) + pg_stat_get_tuples_deleted($1)
-       + pg_stat_get_xact_tuples_inserted($1) + pg_stat_get_xact_tuples_updated($1) + pg_stat_get_xact_tuples_deleted($1)
-$$;
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  return pg_stat_get_tuples_inserted($1) + pg_stat_get_tuples_updated($1) + pg_stat_get_tuples_deleted($1)
+       + pg_stat_get_xact_tuples_inserted($1) + pg_stat_get_xact_tuples_updated($1) + pg_stat_get_xact_tuples_deleted($1);
+end $$;
 
 create or replace function debezium.record_routes(table_id oid) returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
@@ -125,10 +126,11 @@ end $$;
 -- For a stable caller, which sees the routes from before its statement, but cannot write. Nobody has seen such a route begin, so any
 -- row of the table may have taken it.
 create or replace function debezium.record_route(table_id oid, number smallint, column_name name, entry text, carriers text[], is_key boolean)
-  returns void language sql set search_path = pg_catalog, pg_temp as $$
+  returns void language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
   insert into debezium.route_change (table_id, number, column_name, entry, carriers, is_key, writes)
-  values ($1, $2, $3, $4, $5, $6, case when not debezium.has_pages($1) then debezium.count_writes($1) end)
-$$;
+  values ($1, $2, $3, $4, $5, $6, case when not debezium.has_pages($1) then debezium.count_writes($1) end);
+end $$;
 
 -- Records that these topics have had the values of a column, or of all columns if the number is null, in case an entry names them now.
 create or replace function debezium.record_former_carriers(table_id oid, number integer, carriers text[]) returns void

@@ -325,8 +325,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: 99e3e19108d691e1ceec9eb1e49480c120c766190490e8dc9e264d97c093bf8e
-    other: 58b746dca70dead44a91f27704e36b421526e9689a32e7ae217f4a10964152d8
+    production: c2df5a89950fc62fd9bbbf8a816f5acbdc4f7f7793a033a55284561e45518174
+    other: a6d96f769380057363d008431e076ea8e2cf88af84be28f34e878b0873c99d3b
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m

@@ -336,8 +336,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production-clients: 99e3e19108d691e1ceec9eb1e49480c120c766190490e8dc9e264d97c093bf8e
-    other: 6db9e75d853bd9806c4c0a9036fc7cd499b575facbcfd36b9bae4a4436b78594
+    production-clients: c2df5a89950fc62fd9bbbf8a816f5acbdc4f7f7793a033a55284561e45518174
+    other: 31eca8786dff0e49db574935a294089bbed70cc75b40893a50cee631f2b89b6b
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

@@ -211,8 +211,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: 40ae02d0940a7a0266e4ef53bc0b9103d5ebd0c84f5211c9a47e48a7c084fd3f
-    other: 99e3e19108d691e1ceec9eb1e49480c120c766190490e8dc9e264d97c093bf8e
+    staging: 408d59154b53843bcf31900a0a8fb64f6d051395ea9096bd36c1a67c3c1703a6
+    other: c2df5a89950fc62fd9bbbf8a816f5acbdc4f7f7793a033a55284561e45518174
   spec.template.spec.tolerations[0].tolerationSeconds:
     other: 10
   spec.template.spec.tolerations[1].tolerationSeconds:

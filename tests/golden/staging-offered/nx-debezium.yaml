@@ -336,8 +336,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    staging: 40ae02d0940a7a0266e4ef53bc0b9103d5ebd0c84f5211c9a47e48a7c084fd3f
-    other: 13e6fe895c9b18a54288bdb4563b73c2a4e7bdc52714dd0fc9892f5cf060a670
+    staging: 408d59154b53843bcf31900a0a8fb64f6d051395ea9096bd36c1a67c3c1703a6
+    other: 0c4739f459df6e1231939a9385d444b0f369e1595e3a9f69509950f6b939c34e
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

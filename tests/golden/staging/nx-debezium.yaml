@@ -2,21 +2,21 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
   apiVersion: v1
   data:
     blockers.sql: components/stores/common/blockers.sql fc7dcf6dff12
-    catalog.sql: components/stores/debezium/capture/in-statement/catalog.sql 660d0d42c848
+    catalog.sql: components/stores/debezium/capture/in-statement/catalog.sql 101d39b304ea
     cdc.sql: components/stores/debezium/capture/cdc.sql b18e9914d5c0
-    connector-caches.sql: components/stores/debezium/capture/after-commit/connector-caches.sql d8a2dd0756c6
+    connector-caches.sql: components/stores/debezium/capture/after-commit/connector-caches.sql 92552ea549fb
     declaration.sql: components/stores/debezium/capture/in-statement/declaration.sql 79b1acf30b1a
-    dispatcher.sql: components/stores/debezium/capture/in-statement/dispatcher.sql be76b3b0632f
-    exclusions.sql: components/stores/debezium/capture/after-commit/exclusions.sql b20adec603f2
+    dispatcher.sql: components/stores/debezium/capture/in-statement/dispatcher.sql 5045de049cc7
+    exclusions.sql: components/stores/debezium/capture/after-commit/exclusions.sql aca6fdd3733c
     existing-tables.sql: components/stores/debezium/capture/install/existing-tables.sql e26f0a2c9aaf
     follow.sql: components/stores/debezium/capture/after-commit/follow.sql 81b16d4c3e9e
-    former-names.sql: components/stores/debezium/capture/after-commit/former-names.sql ec0e61e787c0
+    former-names.sql: components/stores/debezium/capture/after-commit/former-names.sql 3d3946f1bb0c
     freshness.sql: components/stores/debezium/capture/after-commit/freshness.sql f6de1982c17d
     gaps.sql: components/stores/debezium/capture/after-commit/gaps.sql d99d5fa63ec4
     heartbeat.sql: components/stores/debezium/capture/after-commit/heartbeat.sql 0b124e641aae
     interrupted-copy.sql: components/stores/debezium/capture/after-commit/interrupted-copy.sql b3a5b95d0237
-    journal.sql: components/stores/debezium/capture/in-statement/journal.sql 3c0985d3d3cc
-    known-tables.sql: components/stores/debezium/capture/after-commit/known-tables.sql e47f7d3c1c87
+    journal.sql: components/stores/debezium/capture/in-statement/journal.sql 72bb2d9f6790
+    known-tables.sql: components/stores/debezium/capture/after-commit/known-tables.sql 5e7569ff8944
     limits.sql: components/stores/debezium/capture/status/limits.sql 3d673f6eb5b4
     locks.sql: components/stores/common/locks.sql f2e0733c5413
     lost-worker.sql: components/stores/debezium/capture/after-commit/lost-worker.sql a93aaa40576f
@@ -25,7 +25,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     notices.sql: components/stores/debezium/capture/after-commit/notices.sql b10d80d504da
     obstacles.sql: components/stores/debezium/capture/in-statement/obstacles.sql cc02c9e88181
     pending-commits.sql: components/stores/debezium/capture/after-commit/pending-commits.sql 2873d9c79ca2
-    problems.sql: components/stores/debezium/capture/status/problems.sql 6b0411832c8e
+    problems.sql: components/stores/debezium/capture/status/problems.sql 9706e1a88e19
     publication.sql: components/stores/debezium/capture/install/publication.sql 6356f40621f9
     read-journal.sql: components/stores/debezium/capture/after-commit/read-journal.sql b49f0f3e249b
     read-rights.sql: components/stores/debezium/capture/in-statement/read-rights.sql b838d211c007
@@ -34,7 +34,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     reports.sql: components/stores/debezium/capture/status/reports.sql 30b75cd88a89
     requests.sql: components/stores/debezium/capture/after-commit/requests.sql fe77fc15a685
     returned-schemas.sql: components/stores/debezium/capture/in-statement/returned-schemas.sql ec1b2c2af32e
-    routes.sql: components/stores/debezium/capture/in-statement/routes.sql d1e5dc8657d6
+    routes.sql: components/stores/debezium/capture/in-statement/routes.sql 1bffd9a94094
     shape.sql: components/stores/debezium/capture/in-statement/shape.sql 4c67560af9fb
     signals.sql: components/stores/debezium/capture/after-commit/signals.sql c53b95f0d0aa
     snapshots.sql: components/stores/debezium/capture/after-commit/snapshots.sql b5084bf4c471
@@ -46,7 +46,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
     upgrade-journal.sql: components/stores/debezium/capture/install/upgrade-journal.sql 21e22920fa81
     upgrade-state.sql: components/stores/debezium/capture/install/upgrade-state.sql aa52f462f758
-    upgrade-tables.sql: components/stores/debezium/capture/install/upgrade-tables.sql 1d994df6032d
+    upgrade-tables.sql: components/stores/debezium/capture/install/upgrade-tables.sql 58d81725891f
   kind: ConfigMap
   metadata:
     labels:
@@ -219,7 +219,7 @@ ConfigMap nx-search/nx-debezium:
         "transaction.boundary.interval.ms": "250",
         "poll.interval.ms": "50"
       }
-    health.sh: components/stores/debezium/health.sh d86433e20d1f
+    health.sh: components/stores/debezium/health.sh 4a4ca45f8ad6
     log4j.properties: components/stores/debezium/log4j.properties f76ca60e4c6f
     probe.sh: components/stores/debezium/probe.sh 5940dfd0aecf
     ready.sh: components/stores/debezium/ready.sh 32c4f20cce50
@@ -263,7 +263,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 40ae02d0940a7a0266e4ef53bc0b9103d5ebd0c84f5211c9a47e48a7c084fd3f
+          checksum/files: 408d59154b53843bcf31900a0a8fb64f6d051395ea9096bd36c1a67c3c1703a6
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi
@@ -427,7 +427,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 0b759dc4dec83839bbc999b8cf3b77f70b438ff38555b0256918079ffbdff208
+          checksum/files: 07bc93da33c3111361244a4a08db0f91b86bb510da31bf4804544914f738c1be
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -1,4 +1,4 @@
 description: Restricted Pod Security and default-deny networking for any stack
 runtime: nodejs
-version: 0.8.0
+version: 0.9.0
 main: bin/pack.js

@@ -1,4 +1,4 @@
-# What version 0.8.0 promised. `npm run record-release` generated this file. Do not edit it.
+# What version 0.9.0 promised. `npm run record-release` generated this file. Do not edit it.
 settings:
   - clients
   - clients.NAME.egressPolicy
@@ -18,13 +18,16 @@ settings:
   - clients.NAME.typesense.search
   - clients.NAME.typesense.write
   - cluster
+  - cluster.acceptUnenforcedPolicies
   - cluster.apiServer
   - cluster.apiServer.cidrs
   - cluster.apiServer.ports
   - cluster.clientPorts
   - cluster.clientPorts=authenticated
+  - cluster.clientPorts=direct
   - cluster.clientPorts=specified
   - cluster.context
+  - cluster.disposable
   - cluster.dns
   - cluster.dns.cidrs
   - cluster.dns.namespace
@@ -315,6 +318,7 @@ settings:
   - pgbouncer.minPoolSize
   - pgbouncer.otherDatabasesPoolSize
   - pgbouncer.pauseDuringSwitchover
+  - pgbouncer.preparedStatements
   - pgbouncer.queryWaitTimeout
   - pgbouncer.replicas
   - pgbouncer.reservePoolSize
@@ -434,6 +438,8 @@ settings:
   - redis.resources.requests.cpu
   - redis.resources.requests.memory
   - redis.storage
+  - rotation
+  - rotation.generations
   - search
   - search.collections
   - search.collections.NAME.changes
@@ -535,7 +541,9 @@ commands:
   - bana-data-layer backups --stack
   - bana-data-layer backups --state
   - bana-data-layer connect
+  - bana-data-layer connect --client
   - bana-data-layer connect --context
+  - bana-data-layer connect --first-port
   - bana-data-layer connect --port-forward
   - bana-data-layer connect --stack
   - bana-data-layer connect --state
@@ -576,6 +584,11 @@ commands:
   - bana-data-layer render --help
   - bana-data-layer render --out
   - bana-data-layer render --stack
+  - bana-data-layer reset
+  - bana-data-layer reset --confirm
+  - bana-data-layer reset --context
+  - bana-data-layer reset --stack
+  - bana-data-layer reset --state
   - bana-data-layer restore
   - bana-data-layer restore --context
   - bana-data-layer restore --from
@@ -780,6 +793,7 @@ codes:
   - capture-needs-repair
   - capture-obstacle
   - capture-stopped
+  - capture-unused
   - certificate-expires
   - certificate-not-trusted
   - certificates-unknown
@@ -828,6 +842,8 @@ codes:
   - other-pods-not-ready
   - pods-missing
   - pods-not-ready
+  - policies-not-enforced
+  - policies-untested
   - pooler-not-serving
   - pooler-paused
   - postgresql-degraded
@@ -842,9 +858,11 @@ codes:
   - redis-shares-node
   - redis-slots-unassigned
   - redis-unhealthy
+  - redis-vulnerable
   - replica-late
   - replica-not-streaming
   - rights-differ
+  - rotation-unfinished
   - rows-not-sent
   - search-behind
   - search-documents-repaired
@@ -862,7 +880,9 @@ codes:
   - snapshot-unfinished
   - sort-order-changed
   - store-unhealthy
+  - successor-lost
   - table-refuses-updates
+  - timeline-abandoned
   - tls-step-unfinished
   - topics-may-hold-excluded
   - transaction-ids

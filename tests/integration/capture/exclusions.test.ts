@@ -274,6 +274,50 @@ test.each([
   expect(await superuser("table debezium.exposed_topic")).toEqual([]);
 });
 
+const touch = "update sale.users set note = 'n'";
+const retire = "alter table sale.users rename to old";
+const touchOld = "update sale.old set note = 'n'";
+const replace = "create table sale.users as table sale.old; drop table sale.old";
+const rekey = "alter table sale.users add primary key (id)";
+
+test.each([
+  [`${retire}; ${touchOld}; ${replace}`, "sale.old"],
+  [`${retire}; commit; begin; ${touchOld}; ${replace}`, "sale.old"],
+  [`${retire}; ${touchOld}; drop schema sale cascade; create schema sale`, "sale.old"],
+  [`${retire}; drop table if exists sale.none; ${touchOld}; drop schema sale cascade; create schema sale`, "sale.old"],
+  [`${retire}; ${touchOld}; truncate sale.old; ${replace}`, "sale.old"],
+  [`${rename}; ${write}; truncate sale.users; ${undo}`, "sale.users"],
+  [`${touch}; ${retire}; ${replace}`, undefined],
+  [`${keyless}; ${touch}; ${rekey}`, undefined],
+  [`${keyless}; alter table sale.users alter id type bigint; ${rekey}`, undefined],
+  [`${keyless}; ${touch}; commit; begin; ${rekey}`, "sale.users"],
+  [`${keyless}; ${rename}; ${touch}; ${undo}; ${rekey}`, "sale.users"],
+  [`${rename}; ${addHash}; alter table sale.users drop h`, undefined],
+  [`${rename}; commit; begin; ${addHash}; alter table sale.users drop h`, "sale.users"],
+])("after `begin; %s; commit`, the topic that must be assumed to hold values is %s", async (migration, topic) => {
+  await app("create unique index on sale.users (hash)");
+  await migrate(`begin; ${migration}; commit`);
+  expect([await exposures(), await leaked()]).toEqual([[], topic]);
+});
+
+test("an empty table that is attached during a gap of all tables exposes nothing", async () => {
+  await migrate(`${partitioned("users", "hash text")}; ${shadow}`);
+  await forget();
+  await superuser("select debezium.note_gap('a test')");
+  await app(attach);
+  expect(await leaked()).toBeUndefined();
+});
+
+test("a table that had no pages and no counted write under its former name can still use that name's topic", async () => {
+  await migrate(`drop table sale.sessions; begin; create table sale.tokens (token text primary key);
+    insert into sale.tokens values ('a'); truncate sale.tokens; commit`);
+  const connector = sessionOf("cdc_user");
+  await connector(heartbeat(debezium.parse({ exclude: usual })));
+  await migrate("alter table sale.tokens rename to sessions; insert into sale.sessions values ('b')");
+  await connector(heartbeat(debezium.parse({ exclude: usual })));
+  expect(await superuser("select name from debezium.exposed_topic where has_values")).toEqual(["sale.tokens"]);
+});
+
 test.each([
   ["was excluded first", ["sale.users.copy"], swapColumn],
   ["has no rows", [], `truncate sale.users; ${swapColumn}`],

@@ -5,7 +5,7 @@
 create table if not exists debezium.former_name (
   table_id regclass,
   name text,
-  columns text[], -- As in known_table, if the table was there.
+  columns text[], -- As in known_table, if the table was there and had rows.
   left_at timestamptz not null default clock_timestamp(),
   is_passed boolean not null default false, -- Kafka has all changes under this name, so a new session does not meet the name again.
   primary key (table_id, name)

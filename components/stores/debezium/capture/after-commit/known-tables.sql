@@ -29,15 +29,16 @@ create or replace function debezium.note_departure(known debezium.known_table, c
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 declare
   -- Deletes that Debezium has not read yet lose their keys when the table loses its name.
-  has_rows constant boolean := change.has_rows or change.has_pages is true and not known.is_detached;
+  had_rows constant boolean := change.has_rows or change.has_pages is true and not known.is_detached
+                               or exists (select from debezium.notice where name = known.name and has_removed_rows)
+                               or exists (select from debezium.lost_slot where known.name = any (tables));
 begin
   -- A table that has kept its name and its place was removed from the settings, and that update restarts the task anyway.
-  perform debezium.note_former_name(known.id, known.name, known.columns)
+  perform debezium.note_former_name(known.id, known.name, case when had_rows is not false then known.columns end)
     where known.name <> array_to_string(debezium.address_of(known.id), '.') or pg_partition_root(known.id) <> known.id;
   update debezium.known_table
      set is_captured = false, id = null, columns = null, key = null, key_types = null,
-         left_rows = has_rows or exists (select from debezium.notice where name = known.name and has_removed_rows)
-                              or exists (select from debezium.lost_slot where coalesce(known.name = any (tables), true))
+         left_rows = had_rows or exists (select from debezium.lost_slot where tables is null)
    where name = known.name;
   delete from debezium.notice where name = known.name;
   delete from debezium.request where table_id = known.id and (is_held or is_repair);

@@ -69,6 +69,7 @@ create or replace function debezium.after_drop() returns void
   language plpgsql stable set search_path = pg_catalog, pg_temp as $$
 declare
   emptied constant oid[] := coalesce(nullif(current_setting('debezium.empty_tables', true), ''), '{}');
+  own_writes constant jsonb := nullif(current_setting('debezium.own_writes', true), '');
   tables oid[] := '{}';
   dropped record;
 begin
@@ -81,7 +82,9 @@ begin
     case dropped.object_type
       when 'table' then
         perform debezium.record_drop(dropped.objid, debezium.had_pages(dropped.objid), dropped.objid = any (emptied));
+        perform debezium.record_end_of_routes(dropped.objid, null, (own_writes ->> dropped.objid::text)::bigint);
       when 'table column' then
+        perform debezium.record_end_of_routes(dropped.objid, dropped.objsubid, debezium.count_own_writes(dropped.objid));
         perform debezium.record_new_values(dropped.objid, 'a column was renamed, dropped or given another type', null)
           where not debezium.is_excluded(dropped.objid, dropped.address_names[3]);
         tables := tables || dropped.objid;
@@ -232,10 +235,12 @@ begin
   elsif tg_event = 'sql_drop' then
     if exists (select from pg_event_trigger_dropped_objects() where not is_temporary and object_type ~ '^(table( column)?$|index|publication )'
                   and not coalesce(schema_name, '') ^@ 'pg_toast') then
+      -- The counts of an earlier DROP TABLE are out of date.
+      perform set_config('debezium.own_writes', '', true) where tg_tag <> 'DROP TABLE';
       perform debezium.dispatch_lasting(tg_event, null);
     end if;
   elsif tg_event = 'ddl_command_start' then
-    perform set_config('debezium.empty_tables', debezium.empty_tables_to_drop()::text, true);
+    perform debezium.before_drop();
   -- The reasons 2 and 4 are a new column's default and a column's new type. The table cannot be read until the statement ends.
   elsif pg_event_trigger_table_rewrite_reason() & 6 <> 0 and pg_relation_is_publishable(pg_event_trigger_table_rewrite_oid()) then
     altered := nullif(current_setting('debezium.rewritten_tables', true), '');

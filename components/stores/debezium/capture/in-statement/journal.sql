@@ -46,7 +46,6 @@ create or replace function debezium.record_drop(table_id oid, had_pages boolean,
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
   insert into debezium.table_change (kind, table_id, has_rows, has_pages) values ('drop', table_id, had_pages and not was_emptied, had_pages);
-  perform debezium.record_route(table_id, null, null, null, '{}', false) from debezium.declaration where exclusions <> '{}';
 end $$;
 
 create or replace function debezium.record_new_values(table_id oid, cause text, changed_columns name[]) returns void

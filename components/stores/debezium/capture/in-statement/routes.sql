@@ -105,12 +105,34 @@ select 'alter table debezium.route_change add began timestamptz default now(), a
  where pg_temp.lacks_column('debezium.route_change', 'writes')
 \gexec
 
--- The count is exact for this session, but lacks what other sessions have written in the last few seconds.
+-- DROP and TRUNCATE erase the counts of their transaction. Only a new file shows a TRUNCATE, so the file's number is part of the result,
+-- which is good only for testing whether it has changed.
+create or replace function debezium.count_own_writes(table_id oid) returns bigint
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  return pg_stat_get_xact_tuples_inserted($1) + pg_stat_get_xact_tuples_updated($1) + pg_stat_get_xact_tuples_deleted($1)
+       + coalesce(pg_relation_filenode($1)::bigint, 0) * 1_000_000_000;
+end $$;
+
+-- This lacks what other sessions have written in the last few seconds.
+create or replace function debezium.count_reported_writes(table_id oid) returns bigint
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  return pg_stat_get_tuples_inserted($1) + pg_stat_get_tuples_updated($1) + pg_stat_get_tuples_deleted($1);
+end $$;
+
 create or replace function debezium.count_writes(table_id oid) returns bigint
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
-  return pg_stat_get_tuples_inserted($1) + pg_stat_get_tuples_updated($1) + pg_stat_get_tuples_deleted($1)
-       + pg_stat_get_xact_tuples_inserted($1) + pg_stat_get_xact_tuples_updated($1) + pg_stat_get_xact_tuples_deleted($1);
+  return debezium.count_reported_writes($1) + debezium.count_own_writes($1);
+end $$;
+
+-- Ends the routes of a column, or of a whole table if the number is null. If `own_writes` is unknown, rows are assumed to have been written.
+create or replace function debezium.record_end_of_routes(table_id oid, number integer, own_writes bigint) returns void
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  insert into debezium.route_change (table_id, number, carriers, is_key, has_pages, writes)
+  select $1, $2, '{}', false, debezium.has_pages($1), debezium.count_reported_writes($1) + $3 from debezium.declaration where exclusions <> '{}';
 end $$;
 
 create or replace function debezium.record_routes(table_id oid) returns void

@@ -77,22 +77,26 @@ begin
   );
 end $$;
 
--- The third fact: which partitions a DROP TABLE is about to drop. After the drop, an emptied partition looks like one with rows.
--- The limits keep a long script cheap. A table that is left out is judged by the size of its file.
-create or replace function debezium.empty_tables_to_drop() returns oid[]
+-- The third fact: which tables a DROP TABLE is about to drop. After the drop, an emptied partition looks like one with rows, and the
+-- transaction's writes are no longer counted. The limits keep a long script cheap. A table that is left out is judged by the size of its
+-- file, and is assumed to have been written to.
+create or replace function debezium.before_drop() returns void
   language plpgsql set search_path = pg_catalog, pg_temp set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off as $$
-begin
-  return array(
-    select part from unnest(debezium.with_descendants(array(
-      select unnest(array(
-               select oid from pg_class
-                where relname = t.name and relkind in ('r', 'p') and relpersistence = 'p' and relispartition
-                  and coalesce(relnamespace = to_regnamespace(quote_ident(t.schema)), true)
-             ))
-        from unnest((debezium.current_statements())[:50]) statement,
-             debezium.names_in(substring(statement from '(?i)\mdrop\s+table\M(.*)')) t
-       limit 50
-    ))) part
-     where not debezium.may_have_rows(part)
+declare
+  named constant oid[] := array(
+    select unnest(array(
+             select oid from pg_class
+              where relname = t.name and relkind in ('r', 'p') and relpersistence <> 't'
+                and coalesce(relnamespace = to_regnamespace(quote_ident(t.schema)), true)
+           ))
+      from unnest((debezium.current_statements())[:50]) statement,
+           debezium.names_in(substring(statement from '(?i)\mdrop\s+table\M(.*)')) t
+     limit 50
   );
+begin
+  perform set_config('debezium.own_writes', coalesce(jsonb_object_agg(id, debezium.count_own_writes(id))::text, ''), true)
+     from unnest(debezium.with_descendants(named)) id;
+  perform set_config('debezium.empty_tables', coalesce(array_agg(part)::text, ''), true)
+     from unnest(debezium.with_descendants(array(select oid from pg_class where oid = any (named) and relpersistence = 'p' and relispartition))) part
+    where not debezium.may_have_rows(part);
 end $$;

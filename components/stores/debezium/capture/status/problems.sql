@@ -163,7 +163,7 @@ create or replace function debezium.notices() returns setof text
 
 -- Earlier releases have left these routines.
 drop routine if exists debezium.problems_of_identities, debezium.problems_of_gaps, debezium.problems_of_requests,
-  debezium.problems_of_unread_migrations, debezium.check_new_type, debezium.fail_on_problems;
+  debezium.problems_of_unread_migrations, debezium.check_new_type, debezium.fail_on_problems, debezium.empty_tables_to_drop;
 
 -- Counts the reasons why consumers may have missed rows or deletes. An alert is based on this number.
 create or replace function debezium.open_gaps() returns bigint

@@ -6,17 +6,17 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     cdc.sql: components/stores/debezium/capture/cdc.sql b18e9914d5c0
     connector-caches.sql: components/stores/debezium/capture/after-commit/connector-caches.sql 92552ea549fb
     declaration.sql: components/stores/debezium/capture/in-statement/declaration.sql 79b1acf30b1a
-    dispatcher.sql: components/stores/debezium/capture/in-statement/dispatcher.sql 5045de049cc7
-    exclusions.sql: components/stores/debezium/capture/after-commit/exclusions.sql aca6fdd3733c
+    dispatcher.sql: components/stores/debezium/capture/in-statement/dispatcher.sql e6b5d4204338
+    exclusions.sql: components/stores/debezium/capture/after-commit/exclusions.sql 19db739e3392
     existing-tables.sql: components/stores/debezium/capture/install/existing-tables.sql e26f0a2c9aaf
     follow.sql: components/stores/debezium/capture/after-commit/follow.sql 81b16d4c3e9e
-    former-names.sql: components/stores/debezium/capture/after-commit/former-names.sql 3d3946f1bb0c
+    former-names.sql: components/stores/debezium/capture/after-commit/former-names.sql 8030b6b41688
     freshness.sql: components/stores/debezium/capture/after-commit/freshness.sql f6de1982c17d
     gaps.sql: components/stores/debezium/capture/after-commit/gaps.sql d99d5fa63ec4
     heartbeat.sql: components/stores/debezium/capture/after-commit/heartbeat.sql 0b124e641aae
     interrupted-copy.sql: components/stores/debezium/capture/after-commit/interrupted-copy.sql b3a5b95d0237
-    journal.sql: components/stores/debezium/capture/in-statement/journal.sql 72bb2d9f6790
-    known-tables.sql: components/stores/debezium/capture/after-commit/known-tables.sql 5e7569ff8944
+    journal.sql: components/stores/debezium/capture/in-statement/journal.sql d0d2776a7244
+    known-tables.sql: components/stores/debezium/capture/after-commit/known-tables.sql ae38217bae0d
     limits.sql: components/stores/debezium/capture/status/limits.sql 3d673f6eb5b4
     locks.sql: components/stores/common/locks.sql f2e0733c5413
     lost-worker.sql: components/stores/debezium/capture/after-commit/lost-worker.sql a93aaa40576f
@@ -25,7 +25,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     notices.sql: components/stores/debezium/capture/after-commit/notices.sql b10d80d504da
     obstacles.sql: components/stores/debezium/capture/in-statement/obstacles.sql cc02c9e88181
     pending-commits.sql: components/stores/debezium/capture/after-commit/pending-commits.sql 2873d9c79ca2
-    problems.sql: components/stores/debezium/capture/status/problems.sql 9706e1a88e19
+    problems.sql: components/stores/debezium/capture/status/problems.sql bf4ea39ec2ec
     publication.sql: components/stores/debezium/capture/install/publication.sql 6356f40621f9
     read-journal.sql: components/stores/debezium/capture/after-commit/read-journal.sql b49f0f3e249b
     read-rights.sql: components/stores/debezium/capture/in-statement/read-rights.sql b838d211c007
@@ -34,13 +34,13 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     reports.sql: components/stores/debezium/capture/status/reports.sql 30b75cd88a89
     requests.sql: components/stores/debezium/capture/after-commit/requests.sql fe77fc15a685
     returned-schemas.sql: components/stores/debezium/capture/in-statement/returned-schemas.sql ec1b2c2af32e
-    routes.sql: components/stores/debezium/capture/in-statement/routes.sql 1bffd9a94094
+    routes.sql: components/stores/debezium/capture/in-statement/routes.sql 328574343098
     shape.sql: components/stores/debezium/capture/in-statement/shape.sql 4c67560af9fb
     signals.sql: components/stores/debezium/capture/after-commit/signals.sql c53b95f0d0aa
     snapshots.sql: components/stores/debezium/capture/after-commit/snapshots.sql b5084bf4c471
     sql-job.sh: components/stores/common/sql-job.sh 2b9759ad85c0
     stale-slot.sql: components/stores/debezium/capture/after-commit/stale-slot.sql 188d0c8e31c5
-    statement-text.sql: components/stores/debezium/capture/in-statement/statement-text.sql 7e2146043675
+    statement-text.sql: components/stores/debezium/capture/in-statement/statement-text.sql 0fbfdf6ee1c9
     topic-names.sql: components/stores/debezium/capture/in-statement/topic-names.sql ed7e1e64fe39
     types.sql: components/stores/debezium/capture/in-statement/types.sql 08047f7f2754
     unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
@@ -427,7 +427,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 07bc93da33c3111361244a4a08db0f91b86bb510da31bf4804544914f738c1be
+          checksum/files: ff1ab5dd3fbccd79a54be2b98d2f3a70c1648ac9b7eceb073e8611b5e1329f47
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -1,4 +1,4 @@
-// Clients in a pod of nx-backend that each begin 20 operations a second, whether or not the earlier ones have ended, and retry
+// Clients in a pod of nx-backend that each begin five operations a second, whether or not the earlier ones have ended, and retry
 // nothing. The id of an operation is the time at which it is due. They run until the file named by the argument exists.
 // Prints lines of JSON: {started} after five seconds, {client, error} for each failed operation, and {results} at the end.
 import { execFileSync } from "node:child_process";
@@ -89,9 +89,10 @@ async function resultOf(client) {
 }
 
 await Promise.all([pool.query("select"), defaultPool.query("select"), redis.ping(), producer.connect()]);
+// Four times as many operations keep both cores of a small machine busy, before the planned work has begun.
 const start = Date.now();
 const performed = [];
-for (let id = start; !existsSync(stopFile); id += 50) {
+for (let id = start; !existsSync(stopFile); id += 200) {
   await sleep(Math.max(0, id - Date.now()));
   for (const client of Object.keys(clients)) performed.push(perform(client, id));
   if (id === start + 5000) print({ started: true });

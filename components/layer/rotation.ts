@@ -17,15 +17,17 @@ const hasPublished = async ({ owner, read }: Found) =>
 
 /** @throws Refusal if the update would revoke the generation that the applications' Secrets have, or bring a revoked one back */
 export async function checkGenerations(cluster: Found, { rotation: { generations } }: Settings): Promise<void> {
-  const [begun, completed] = await Promise.all(
+  const [marked, completed] = await Promise.all(
     [rotationMark, rotationRecord].map(async (metadata) => {
       const note = await cluster.read({ apiVersion: "v1", kind: "ConfigMap", metadata });
       return (note?.["data"] as Settings["rotation"] | undefined)?.generations;
     }),
   );
+  // Somebody may have deleted the mark.
+  const begun = marked ?? completed;
   // A takeover keeps every password that it finds, so it would publish a revoked generation or fail to revoke one.
   if (cluster.former) {
-    const inForce = completed ?? begun;
+    const inForce = completed ?? marked;
     if (generations === inForce) return;
     throw new Refusal(
       `A takeover cannot rotate passwords, and this layer has the generations ${inForce ?? 1}. Nothing was changed. Run ` +

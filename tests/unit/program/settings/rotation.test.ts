@@ -92,6 +92,11 @@ describe("a change of the generations", () => {
     await expect(change("2,3", "2,3", { completed: "2" })).resolves.toBeUndefined();
   });
 
+  test("follows the last complete update if somebody has deleted the mark", async () => {
+    await expect(change(undefined, "3", { completed: "3" })).resolves.toBeUndefined();
+    await expect(change(undefined, "5", { completed: "3" })).rejects.toThrow("rotation.generations 3,4`");
+  });
+
   test("back to 1 warns of the applications that will fail", async () => {
     const warn = jest.spyOn(log, "warn").mockResolvedValue();
     await change("1,2", "1");

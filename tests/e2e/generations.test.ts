@@ -1,3 +1,10 @@
 import { describeGenerations } from "./support/generations.ts";
+import { pulumi, takeOverWithEmptyState } from "./support/stack.ts";
 
-describeGenerations();
+describeGenerations({
+  name: "a takeover",
+  async run() {
+    await takeOverWithEmptyState();
+    await pulumi("up", "--yes", "--skip-preview");
+  },
+});

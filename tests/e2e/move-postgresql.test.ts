@@ -1,4 +1,4 @@
-/** A new major version on StatefulSets. */
+/** A new major version on StatefulSets, in the middle of a rotation. */
 import { newestImages } from "../../tools/local/images/newest.ts";
 import { postgresql as formerPostgresql } from "../../tools/local/images/postgresql.ts";
 import { addImages } from "./support/images.ts";
@@ -13,6 +13,7 @@ beforeAll(async () => {
   await addImages(postgresql);
   // Step 4 then also removes the record of the mode that is in force.
   await configure("tls.mode", "offered");
+  await configure("rotation.generations", "1,2");
 });
 
 describeMove({

@@ -38,6 +38,8 @@ export const productionSuites: readonly Suite[] = [
     settings: {
       ...fewOtherPods,
       "postgresql.storage": "6Gi",
+      "rotation.generations": 2,
+      "postgresql.maxConnections": 120,
       // Three clusters must fit on the one node.
       "postgresql.primary.requests.cpu": "20m",
       "postgresql.backup.resources.requests.cpu": "20m",

@@ -1,4 +1,4 @@
-/** docs/upgrade-postgresql.md as it is printed: a rehearsal, the upgrade of about 1 GB, and the way back. */
+/** docs/upgrade-postgresql.md as it is printed: a rehearsal, the upgrade of about 1 GB, and the way back, all after a rotation. */
 import { nextCloudNativePgPostgresql as next } from "../../../tools/local/images/cloudnative-pg.ts";
 import { withoutColumnVersions } from "../../support/column-versions.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -10,7 +10,7 @@ import { addImages } from "../support/images.ts";
 import { list } from "../support/kubernetes.ts";
 import { launch, tryLaunch } from "../support/launcher.ts";
 import { pageShell } from "../support/page-shell.ts";
-import { hosts, type Login, passwordOf, query, secretData, tryQuery } from "../support/postgresql.ts";
+import { type Login, publishedLogin, query, tryQuery } from "../support/postgresql.ts";
 import { backUp } from "../support/production/backup-jobs.ts";
 import { archiveAll, backups, primaryOf, reportOn } from "../support/production/backups.ts";
 import { drill } from "../support/production/bucket.ts";
@@ -87,9 +87,7 @@ beforeAll(async () => {
   await configure("postgresql.backup.drill", `0 ${(new Date().getUTCHours() + 12) % 24} * * *`);
   await declareShop();
   await runExample();
-  application = { host: hosts.pgbouncer, user: "nx_seller_operator", password: await passwordOf("nx_seller_operator") };
-  const secret = await secretData({ namespace: "nx-backend", name: "nx-client-auditor" });
-  auditor = { host: hosts.pgbouncer, user: "auditor", password: secret["APP_ENV_POSTGRES_PASSWORD"] ?? "" };
+  [application, auditor] = [await publishedLogin(), await publishedLogin("nx-client-auditor")];
   await eventually(async () => (await completedBackups(original)) > 0, patience);
   await pooled(`create table public.notes (id serial primary key, note text);
     insert into public.notes (note) select 'row ' || n from generate_series(1, 100) n;
@@ -129,7 +127,7 @@ describe("a rehearsal", () => {
 
   test("lets its reader write with the application's rights", async () => {
     const statement = "update sale.lines set price = 5 returning current_user, doubled";
-    expect(await paste(`${openSession.trimEnd()} -qAt -c '${statement}'`)).toContain(`${application.user}|10`);
+    expect(await paste(`${openSession.trimEnd()} -qAt -c '${statement}'`)).toContain("nx_seller_operator|10");
   });
 
   test("is refused by step 3, and by the program once a second attempt has set another time", async () => {
@@ -199,7 +197,7 @@ describe("the upgrade", () => {
     expect(
       await on(
         original,
-        "select count(*) from pg_roles where rolcanlogin and rolname in ('auditor', 'nx_seller_operator')",
+        "select count(*) from pg_roles where rolcanlogin and rolname ~ '^(auditor|nx_seller_operator)'",
       ),
     ).toBe("0");
   });

@@ -170,7 +170,15 @@ async function interrupt(generations: string): Promise<void> {
 
 const warnsOfRotation = async () => (await tryLaunch(["status", "--json"])).stdout.includes("rotation-unfinished");
 
-export function describeGenerations(): void {
+/** Work on the layer that could bring former credentials back, or lose the present ones. */
+interface LaterWork {
+  readonly name: string;
+  /** Runs while generation 2 works. */
+  readonly prepare?: () => Promise<void>;
+  readonly run: () => Promise<void>;
+}
+
+export function describeGenerations(afterwards: LaterWork): void {
   const [first, second, third] = [new Applications("1"), new Applications("2"), new Applications("3")];
   const meanwhile = new Applications("meanwhile");
   let neverRestarted: string[];
@@ -201,6 +209,7 @@ export function describeGenerations(): void {
     await second.goOn(["typesense"], { count: 25 });
     expect(second.takeErrors().filter((error) => !error.startsWith("typesense: "))).toEqual([]);
     typesense = await servers("typesense");
+    await afterwards.prepare?.();
   });
 
   test("a killed update leaves Secrets that work, and the next one completes it without a failed operation", async () => {
@@ -236,5 +245,12 @@ export function describeGenerations(): void {
     await kubectl(["rollout", "status", "statefulset/nx-kafka", "--namespace=nx-broker", "--timeout=900s"]);
     await second.goOn(["postgresql", "redis", "kafka"], { count: 3, fail: true });
     await third.expectLogins("accepted");
+  });
+
+  test(`after ${afterwards.name}, only generation 3 works`, async () => {
+    await afterwards.run();
+    await third.expectLogins("accepted");
+    await second.expectLogins("refused");
+    expect(await planned()).toEqual([]);
   });
 }

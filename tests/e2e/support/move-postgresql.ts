@@ -7,7 +7,7 @@ import { copyEquals } from "./consumer-copy.ts";
 import { list } from "./kubernetes.ts";
 import { launch } from "./launcher.ts";
 import { pageShell } from "./page-shell.ts";
-import { hosts, type Login, passwordOf, query, secretData, tryQuery } from "./postgresql.ts";
+import { hosts, type Login, publishedLogin, query, tryQuery } from "./postgresql.ts";
 import { ApplicationPod } from "./application-pod.ts";
 import { declareShop, isEqual, runExample, startShop } from "./search.ts";
 import { configure, planned } from "./stack.ts";
@@ -19,7 +19,8 @@ const [unlock = "", goBack = ""] = step("Cancel the move");
 
 const client = { namespace: "nx-backend", name: "move-client" };
 const user = "nx_seller_operator";
-const application = async (): Promise<Login> => ({ host: hosts.pgbouncer, user, password: await passwordOf(user) });
+const application = () => publishedLogin();
+const auditor = () => publishedLogin("nx-client-auditor");
 const byHand: Login = { host: hosts.pgbouncer, user: "Made by hand", password: "kept" };
 const asApplication = async (statements: string) => query(client, await application(), statements);
 const onPrimary = ["exec", "--stdin", "--namespace=nx-persistent", "service/nx-postgresql-primary", "--"];
@@ -32,11 +33,6 @@ const sql = async (statements: string) =>
   ).trim();
 const statusPasses = () => eventually(() => launch(["status"]), { timeout: 600, interval: 5 });
 const rows = () => sql("select count(*), md5(string_agg(moved::text, ' ' order by id)) from public.moved");
-
-async function auditor(): Promise<Login> {
-  const variables = await secretData({ namespace: "nx-backend", name: "nx-client-auditor" });
-  return { host: hosts.pgbouncer, user: "auditor", password: variables["APP_ENV_POSTGRES_PASSWORD"] ?? "" };
-}
 
 const inOwnDatabase = async (statements: string) =>
   query(client, { ...(await auditor()), database: "audit" }, statements);

@@ -99,3 +99,11 @@ export async function standbysOf(server: Named): Promise<string> {
 export async function replicaStreams(): Promise<boolean> {
   return (await standbysOf(primary)) === `${replica.name}|streaming`;
 }
+
+/** The login that applications get from a Secret of nx-backend. With `rotation.generations`, its name changes. */
+export async function publishedLogin(secret = "nx-shared-secret"): Promise<Login> {
+  const variables = await secretData({ namespace: "nx-backend", name: secret });
+  const { APP_ENV_POSTGRES_USERNAME: user = "nx_seller_operator", APP_ENV_POSTGRES_PASSWORD: password = "" } =
+    variables;
+  return { host: hosts.pgbouncer, user, password };
+}

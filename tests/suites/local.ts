@@ -125,7 +125,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-rotation",
-    minutes: 11,
     stack: "local",
     settings: forGenerations,
     files: ["generations"],

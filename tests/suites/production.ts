@@ -53,7 +53,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-move",
-    minutes: 10,
     stack: "local-production",
     startsEmpty: true,
     // Leaves connections for a client and the search workers.

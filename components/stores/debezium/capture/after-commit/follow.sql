@@ -23,6 +23,7 @@ begin
   -- The former session may have ended before Kafka had its last rows. Debezium resumes such a snapshot only if that was so, and otherwise
   -- reads nothing, which is no failure. A pause also ends with its session.
   update debezium.request set ended_at = null, was_interrupted = true where ended_at is not null;
+  update debezium.request set has_unsent_rows = false where has_unsent_rows;
   delete from debezium.signal where type = 'pause-snapshot';
   return true;
 end $$;
@@ -80,7 +81,14 @@ create or replace function debezium.signal_if_idle(confirmed timestamptz) return
 begin
   if confirmed <= (select active_at from debezium.reader) or exists (select from debezium.signal where type = 'pause-snapshot') then
     return;
-  elsif exists (select from debezium.request where ticket is not null) then
+  end if;
+  -- Debezium can keep a chunk that it fails to send, as after a dropped column. Version 3.0 sends those rows with the next snapshot, and so
+  -- brings back the ones that have been deleted since.
+  update debezium.request set has_unsent_rows = false where has_unsent_rows;
+  if found then
+    perform debezium.restart_task();
+  end if;
+  if exists (select from debezium.request where ticket is not null) then
     perform debezium.note_failure() from debezium.request where ticket is not null having not bool_or(was_interrupted);
     update debezium.request set ticket = null, ended_at = null where ticket is not null;
     update debezium.reader set active_at = now();

@@ -26,7 +26,7 @@ $$;
 create or replace function debezium.note_chunk(ticket bigint, has_rows boolean) returns boolean
   language sql security definer set search_path = pg_catalog, pg_temp as $$
   with noted as (
-    update debezium.request r set ended_at = case when not has_rows then clock_timestamp() end, was_interrupted = false
+    update debezium.request r set ended_at = case when not has_rows then clock_timestamp() end, was_interrupted = false, has_unsent_rows = has_rows
      where r.ticket = note_chunk.ticket and key_order <> debezium.key_order(table_id, surrogate_key) is not true
     returning id
   )

@@ -21,6 +21,9 @@ begin
   if pg_temp.lacks_column('debezium.request', 'was_interrupted') then
     alter table debezium.request add was_interrupted boolean not null default false;
   end if;
+  if pg_temp.lacks_column('debezium.request', 'has_unsent_rows') then
+    alter table debezium.request add has_unsent_rows boolean not null default false;
+  end if;
   if pg_temp.lacks_column('debezium.known_table', 'key_types') then
     alter table debezium.known_table add key_types regtype[];
   end if;

@@ -7,9 +7,9 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     connector-caches.sql: components/stores/debezium/capture/after-commit/connector-caches.sql 92552ea549fb
     declaration.sql: components/stores/debezium/capture/in-statement/declaration.sql 79b1acf30b1a
     dispatcher.sql: components/stores/debezium/capture/in-statement/dispatcher.sql e6b5d4204338
-    exclusions.sql: components/stores/debezium/capture/after-commit/exclusions.sql 19db739e3392
+    exclusions.sql: components/stores/debezium/capture/after-commit/exclusions.sql 0b7d7ad97cfc
     existing-tables.sql: components/stores/debezium/capture/install/existing-tables.sql e26f0a2c9aaf
-    follow.sql: components/stores/debezium/capture/after-commit/follow.sql 8e9e2db3d3d9
+    follow.sql: components/stores/debezium/capture/after-commit/follow.sql 26391744955d
     former-names.sql: components/stores/debezium/capture/after-commit/former-names.sql 8030b6b41688
     freshness.sql: components/stores/debezium/capture/after-commit/freshness.sql f6de1982c17d
     gaps.sql: components/stores/debezium/capture/after-commit/gaps.sql d99d5fa63ec4
@@ -21,7 +21,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     locks.sql: components/stores/common/locks.sql f2e0733c5413
     lost-worker.sql: components/stores/debezium/capture/after-commit/lost-worker.sql a93aaa40576f
     messages.sql: components/stores/debezium/capture/status/messages.sql 2e0f2b87458a
-    migration-locks.sql: components/stores/debezium/capture/after-commit/migration-locks.sql dc2722bf1621
+    migration-locks.sql: components/stores/debezium/capture/after-commit/migration-locks.sql a08e63144294
     notices.sql: components/stores/debezium/capture/after-commit/notices.sql b10d80d504da
     obstacles.sql: components/stores/debezium/capture/in-statement/obstacles.sql cc02c9e88181
     pending-commits.sql: components/stores/debezium/capture/after-commit/pending-commits.sql 2873d9c79ca2
@@ -32,12 +32,12 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     repairs.sql: components/stores/debezium/capture/after-commit/repairs.sql aaa02b563974
     replica-identity.sql: components/stores/debezium/capture/in-statement/replica-identity.sql bb80dbf89e25
     reports.sql: components/stores/debezium/capture/status/reports.sql 30b75cd88a89
-    requests.sql: components/stores/debezium/capture/after-commit/requests.sql 2b3e3ff89bf0
+    requests.sql: components/stores/debezium/capture/after-commit/requests.sql fe77fc15a685
     returned-schemas.sql: components/stores/debezium/capture/in-statement/returned-schemas.sql ec1b2c2af32e
-    routes.sql: components/stores/debezium/capture/in-statement/routes.sql 328574343098
+    routes.sql: components/stores/debezium/capture/in-statement/routes.sql e25f08247dd2
     shape.sql: components/stores/debezium/capture/in-statement/shape.sql 4c67560af9fb
-    signals.sql: components/stores/debezium/capture/after-commit/signals.sql c53b95f0d0aa
-    snapshots.sql: components/stores/debezium/capture/after-commit/snapshots.sql 2a2b4feeadd1
+    signals.sql: components/stores/debezium/capture/after-commit/signals.sql c1d03042b428
+    snapshots.sql: components/stores/debezium/capture/after-commit/snapshots.sql 2804c6c5f84b
     sql-job.sh: components/stores/common/sql-job.sh 2b9759ad85c0
     stale-slot.sql: components/stores/debezium/capture/after-commit/stale-slot.sql 188d0c8e31c5
     statement-text.sql: components/stores/debezium/capture/in-statement/statement-text.sql 0fbfdf6ee1c9
@@ -46,7 +46,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
     upgrade-journal.sql: components/stores/debezium/capture/install/upgrade-journal.sql 21e22920fa81
     upgrade-state.sql: components/stores/debezium/capture/install/upgrade-state.sql aa52f462f758
-    upgrade-tables.sql: components/stores/debezium/capture/install/upgrade-tables.sql 1def5be0f221
+    upgrade-tables.sql: components/stores/debezium/capture/install/upgrade-tables.sql e2df07420993
   kind: ConfigMap
   metadata:
     labels:
@@ -427,7 +427,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 01584aa2eb7c9b16ef49d763af3c773b77eef6a83478a9aa8c87e76eb66d13c1
+          checksum/files: 5b77a72aeb9f69119c6620ae8b0d7cea0ef9ac731a48a6e53a98c8fd955c4eca
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -300,6 +300,12 @@ test.each([
   expect([await exposures(), await leaked()]).toEqual([[], topic]);
 });
 
+test("two transactions in one query, which have the same time, are told apart", async () => {
+  await app("create unique index on sale.users (hash)");
+  await app(`begin; ${keyless}; ${touch}; commit; begin; ${rekey}; commit`);
+  expect([await exposures(), await leaked()]).toEqual([[], "sale.users"]);
+});
+
 test("an empty table that is attached during a gap of all tables exposes nothing", async () => {
   await migrate(`${partitioned("users", "hash text")}; ${shadow}`);
   await forget();

@@ -11,7 +11,7 @@ create table if not exists debezium.excluded_value (
   entry text not null,
   carriers text[] not null default '{}',
   is_key boolean not null default false, -- Since the exposure began, only message keys can have had the values.
-  began timestamptz, -- This and the count of writes are those of the route with which the exposure began.
+  began xid8, -- This transaction and the count of writes are those of the route with which the exposure began.
   writes bigint,
   unique (table_id, number) deferrable
 );

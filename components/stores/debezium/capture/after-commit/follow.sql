@@ -23,7 +23,7 @@ begin
   -- The former session may have ended before Kafka had its last rows. Debezium resumes such a snapshot only if that was so, and otherwise
   -- reads nothing, which is no failure. A pause also ends with its session.
   update debezium.request set ended_at = null, was_interrupted = true where ended_at is not null;
-  update debezium.request set has_unsent_rows = false where has_unsent_rows;
+  perform setval('debezium.unsent_chunk', 0);
   delete from debezium.signal where type = 'pause-snapshot';
   return true;
 end $$;
@@ -78,17 +78,15 @@ $$;
 -- When Debezium has read past its last signal or watermark and has written no other, it has nothing left to do.
 create or replace function debezium.signal_if_idle(confirmed timestamptz) returns void
   language plpgsql set search_path = pg_catalog, pg_temp as $$
+declare
+  -- Debezium can keep a chunk that it fails to send, as after a dropped column. Version 3.0 sends those rows with the next snapshot, and so
+  -- brings back the ones that have been deleted since. Only a restart makes it forget them.
+  keeps_chunk constant boolean := (select last_value = 1 from debezium.unsent_chunk);
 begin
   if confirmed <= (select active_at from debezium.reader) or exists (select from debezium.signal where type = 'pause-snapshot') then
     return;
-  end if;
-  -- Debezium can keep a chunk that it fails to send, as after a dropped column. Version 3.0 sends those rows with the next snapshot, and so
-  -- brings back the ones that have been deleted since.
-  update debezium.request set has_unsent_rows = false where has_unsent_rows;
-  if found then
-    perform debezium.restart_task();
-  end if;
-  if exists (select from debezium.request where ticket is not null) then
+  elsif keeps_chunk or exists (select from debezium.request where ticket is not null) then
+    perform setval('debezium.unsent_chunk', 0), debezium.restart_task() where keeps_chunk;
     perform debezium.note_failure() from debezium.request where ticket is not null having not bool_or(was_interrupted);
     update debezium.request set ticket = null, ended_at = null where ticket is not null;
     update debezium.reader set active_at = now();

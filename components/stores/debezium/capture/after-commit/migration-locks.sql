@@ -29,7 +29,7 @@ declare
   locked bigint;
 begin
   reset lock_timeout;
-  update debezium.request set has_unsent_rows = false where has_unsent_rows and new.type = 'snapshot-window-open';
+  perform setval('debezium.unsent_chunk', 0) where new.type = 'snapshot-window-open';
   -- The watermark after the chunk looks too, because a migration may have begun since the first one, and may end before the next heartbeat.
   locked := debezium.note_locks();
   perform set_config('lock_timeout', (500 / greatest(locked, 1) + 1)::text, false) where new.type = 'snapshot-window-open';

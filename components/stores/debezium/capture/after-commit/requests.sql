@@ -17,8 +17,7 @@ create table if not exists debezium.request (
   oldest_xid xid, -- The oldest transaction that was open when an incremental first pass began.
   repair_cause text, -- What the table's notice says if a repair cannot be sent. Without it, the table gets no notice.
   key_order text, -- What key_order() returned when the attempt began.
-  was_interrupted boolean not null default false, -- The attempt has met a migration or a restart, and has read nothing since.
-  has_unsent_rows boolean not null default false -- Debezium has read a chunk, and has not begun the next one.
+  was_interrupted boolean not null default false -- The attempt has met a migration or a restart, and has read nothing since.
 );
 
 create or replace function debezium.declared_tables() returns regclass[]

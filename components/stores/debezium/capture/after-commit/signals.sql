@@ -17,6 +17,8 @@ declare
   );
 begin
   if new.type = 'resume-snapshot' then
+    -- Until Debezium has read this signal, its silence is no failure.
+    update debezium.reader set active_at = now() where exists (select from debezium.signal where type = 'pause-snapshot');
     delete from debezium.signal where type = 'pause-snapshot';
     return new;
   elsif new.type = 'stop-snapshot' then

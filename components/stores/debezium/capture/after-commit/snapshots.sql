@@ -12,6 +12,8 @@ alter role :"cdc_user" set plan_cache_mode = force_custom_plan;
 -- This table is last in the connector's list, so each snapshot reads it last.
 create table if not exists debezium.snapshot_end (id integer primary key);
 create sequence if not exists debezium.tickets;
+-- Its value is 1 from Debezium's reading of a chunk until the next chunk begins. As a sequence, it outlasts the request and takes no locks.
+create sequence if not exists debezium.unsent_chunk minvalue 0;
 
 -- Each chunk continues after the last key of the one before, so it would skip rows if the key's type or collation had changed meanwhile.
 create or replace function debezium.key_order(table_id oid, surrogate_key text) returns text
@@ -25,8 +27,9 @@ $$;
 -- If the order of the keys has changed, the query finds no row and nothing is noted, so the snapshot counts as failed and is repeated.
 create or replace function debezium.note_chunk(ticket bigint, has_rows boolean) returns boolean
   language sql security definer set search_path = pg_catalog, pg_temp as $$
+  select setval('debezium.unsent_chunk', 1) where has_rows;
   with noted as (
-    update debezium.request r set ended_at = case when not has_rows then clock_timestamp() end, was_interrupted = false, has_unsent_rows = has_rows
+    update debezium.request r set ended_at = case when not has_rows then clock_timestamp() end, was_interrupted = false
      where r.ticket = note_chunk.ticket and key_order <> debezium.key_order(table_id, surrogate_key) is not true
     returning id
   )

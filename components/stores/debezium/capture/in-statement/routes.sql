@@ -101,7 +101,8 @@ create table if not exists debezium.route_change (
   is_key boolean not null
 );
 -- These columns show whether rows were written between two routes. Release 0.8.0 did not have them. A route without a number is a drop.
-select 'alter table debezium.route_change add began timestamptz default now(), add has_pages boolean, add writes bigint, alter number drop not null'
+select 'alter table debezium.route_change add began xid8 default pg_current_xact_id(), add has_pages boolean, add writes bigint,'
+       ' alter number drop not null'
  where pg_temp.lacks_column('debezium.route_change', 'writes')
 \gexec
 

@@ -21,15 +21,12 @@ begin
   if pg_temp.lacks_column('debezium.request', 'was_interrupted') then
     alter table debezium.request add was_interrupted boolean not null default false;
   end if;
-  if pg_temp.lacks_column('debezium.request', 'has_unsent_rows') then
-    alter table debezium.request add has_unsent_rows boolean not null default false;
-  end if;
   if pg_temp.lacks_column('debezium.known_table', 'key_types') then
     alter table debezium.known_table add key_types regtype[];
   end if;
   if pg_temp.lacks_column('debezium.exposed_topic', 'has_values') then
     alter table debezium.exposed_topic add has_values boolean not null default false;
-    alter table debezium.excluded_value add began timestamptz, add writes bigint;
+    alter table debezium.excluded_value add began xid8, add writes bigint;
   end if;
   if to_regproc('debezium.note_change') is not null then
     drop function debezium.note_change, debezium.note_departure;

@@ -17,7 +17,7 @@ type Block = Reading | { readonly runBy: string } | { readonly notRun: string };
 const both = (...prints: readonly RegExp[]) => ({ Staging: prints, Production: prints });
 const nothing = /^$/;
 const ownTest = { runBy: "support/runbook.ts" };
-const atRequired = { runBy: "support/tls/required.ts" };
+const atRequired = { runBy: "tls-required.test.ts" };
 const atTheLimit = { runBy: "../integration/scripts/postgresql-wraparound.test.ts" };
 const withDamage = { runBy: "../integration/scripts/postgresql-aging.test.ts" };
 const noStrimzi = "the embedded cluster has no Strimzi, unless it is given its images";

@@ -1,9 +1,9 @@
 /** What an update with `rotation.generations` declares, and in which order. */
 import { beforeAll, expect, test } from "@jest/globals";
-import type * as preparation from "../../../components/prepare.ts";
 import { someClients } from "../../../tools/pages/given-settings.ts";
 import { componentsOf } from "../../support/golden/documents.ts";
 import { planOf, type Plan } from "../../support/golden/plan.ts";
+import { mockRunningLayer } from "../../support/golden/running-layer.ts";
 
 const template = { metadata: { annotations: { "checksum/nx-seller-operator": "of generation 1" } } };
 const observed = { StatefulSet: [{ metadata: { name: "nx-postgresql-primary" }, spec: { template } }] };
@@ -11,16 +11,7 @@ const observed = { StatefulSet: [{ metadata: { name: "nx-postgresql-primary" }, 
 let plan: Plan;
 
 beforeAll(async () => {
-  const file = "../../../components/prepare.ts";
-  jest.doMock(file, () => {
-    const actual = jest.requireActual<typeof preparation>(file);
-    const prepareDataLayer: typeof actual.prepareDataLayer = async (settings) => ({
-      ...(await actual.prepareDataLayer(settings)),
-      observed,
-      publishedClients: ["reports"],
-    });
-    return { ...actual, prepareDataLayer };
-  });
+  mockRunningLayer(observed);
   plan = await planOf("staging", { clients: someClients, rotation: { generations: "2,3" } });
 });
 

@@ -1,8 +1,8 @@
 /** After a failure Pulumi starts no further step, so nothing that carries a new password may wait for a rollout or a Job. */
 import { beforeAll, expect, test } from "@jest/globals";
-import type * as preparation from "../../../components/prepare.ts";
 import { someClients } from "../../../tools/pages/given-settings.ts";
 import { planOf, type Plan } from "../../support/golden/plan.ts";
+import { mockRunningLayer } from "../../support/golden/running-layer.ts";
 
 const running = (name: string) => ({ metadata: { name }, status: { readyReplicas: 3 } });
 const template = { metadata: { annotations: { "checksum/user-reports": "of the former password" } } };
@@ -14,16 +14,7 @@ const observed = {
 let plan: Plan;
 
 beforeAll(async () => {
-  const file = "../../../components/prepare.ts";
-  jest.doMock(file, () => {
-    const actual = jest.requireActual<typeof preparation>(file);
-    const prepareDataLayer: typeof actual.prepareDataLayer = async (settings) => ({
-      ...(await actual.prepareDataLayer(settings)),
-      observed,
-      publishedClients: ["reports"],
-    });
-    return { ...actual, prepareDataLayer };
-  });
+  mockRunningLayer(observed);
   const collections = { brands: { documents: "sale.brands", fields: [{ name: "title", type: "string" }] } };
   const kafka = { enforceClientRights: true };
   plan = await planOf("staging", { clients: someClients, kafka, search: { collections } });

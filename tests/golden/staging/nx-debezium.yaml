@@ -7,7 +7,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     connector-caches.sql: components/stores/debezium/capture/after-commit/connector-caches.sql 92552ea549fb
     declaration.sql: components/stores/debezium/capture/in-statement/declaration.sql 79b1acf30b1a
     dispatcher.sql: components/stores/debezium/capture/in-statement/dispatcher.sql e6b5d4204338
-    exclusions.sql: components/stores/debezium/capture/after-commit/exclusions.sql 0b7d7ad97cfc
+    exclusions.sql: components/stores/debezium/capture/after-commit/exclusions.sql dc88f9ebffc5
     existing-tables.sql: components/stores/debezium/capture/install/existing-tables.sql e26f0a2c9aaf
     follow.sql: components/stores/debezium/capture/after-commit/follow.sql 26391744955d
     former-names.sql: components/stores/debezium/capture/after-commit/former-names.sql 8030b6b41688
@@ -34,7 +34,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     reports.sql: components/stores/debezium/capture/status/reports.sql 30b75cd88a89
     requests.sql: components/stores/debezium/capture/after-commit/requests.sql fe77fc15a685
     returned-schemas.sql: components/stores/debezium/capture/in-statement/returned-schemas.sql ec1b2c2af32e
-    routes.sql: components/stores/debezium/capture/in-statement/routes.sql e25f08247dd2
+    routes.sql: components/stores/debezium/capture/in-statement/routes.sql 7b48e7c01e10
     shape.sql: components/stores/debezium/capture/in-statement/shape.sql 4c67560af9fb
     signals.sql: components/stores/debezium/capture/after-commit/signals.sql c1d03042b428
     snapshots.sql: components/stores/debezium/capture/after-commit/snapshots.sql 2804c6c5f84b
@@ -44,9 +44,9 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     topic-names.sql: components/stores/debezium/capture/in-statement/topic-names.sql ed7e1e64fe39
     types.sql: components/stores/debezium/capture/in-statement/types.sql 08047f7f2754
     unlogged.sql: components/stores/common/unlogged.sql 1588ac12f497
-    upgrade-journal.sql: components/stores/debezium/capture/install/upgrade-journal.sql 21e22920fa81
+    upgrade-journal.sql: components/stores/debezium/capture/install/upgrade-journal.sql 758ecd0e9b6d
     upgrade-state.sql: components/stores/debezium/capture/install/upgrade-state.sql aa52f462f758
-    upgrade-tables.sql: components/stores/debezium/capture/install/upgrade-tables.sql e2df07420993
+    upgrade-tables.sql: components/stores/debezium/capture/install/upgrade-tables.sql d3e30b24981e
   kind: ConfigMap
   metadata:
     labels:
@@ -427,7 +427,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: 5b77a72aeb9f69119c6620ae8b0d7cea0ef9ac731a48a6e53a98c8fd955c4eca
+          checksum/files: b4e97bbae3e91b297343a0161c6b570edec7f4d884d76724778654057affb93f
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

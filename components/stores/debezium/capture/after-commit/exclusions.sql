@@ -11,7 +11,7 @@ create table if not exists debezium.excluded_value (
   entry text not null,
   carriers text[] not null default '{}',
   is_key boolean not null default false, -- Since the exposure began, only message keys can have had the values.
-  began xid8, -- This transaction and the count of writes are those of the route with which the exposure began.
+  xact_id xid8, -- This transaction and the count of writes are those of the route with which the exposure began.
   writes bigint,
   unique (table_id, number) deferrable
 );
@@ -56,8 +56,8 @@ begin
     -- An exposure ends here. Other sessions can have written unseen, unless one transaction held the table's lock all the time, or the
     -- table has no pages. A drop leaves none, so that a job which detaches and drops a partition does not need a person every month.
     -- Debezium looks up a key after the commit, so it never sees one that lasted for only a part of a transaction.
-    perform debezium.note_exposure(carrier, case when is_key and began = seen.began then writes is null
-                                                 else writes is distinct from seen.writes or seen.has_pages and began <> seen.began end),
+    perform debezium.note_exposure(carrier, case when is_key and xact_id = seen.xact_id then writes is null
+                                                 else writes is distinct from seen.writes or seen.has_pages and xact_id <> seen.xact_id end),
             -- known_table does not have the partitions that have topics of their own.
             case when pg_partition_root(table_id) <> table_id and carrier <> array_to_string(debezium.address_of(table_id), '.')
                  then debezium.note_former_name(table_id, carrier, null) end
@@ -67,7 +67,8 @@ begin
        set (column_name, entry, carriers) = (seen.column_name, coalesce(seen.entry, entry), seen.carriers),
            is_key = seen.is_key and (is_key or carriers = '{}')
                     and entries @> array(select lower(carrier || '.' || seen.column_name collate "C") from unnest(seen.carriers) carrier),
-           began = case when carriers = '{}' then seen.began else began end, writes = case when carriers = '{}' then seen.writes else writes end
+           xact_id = case when carriers = '{}' then seen.xact_id else xact_id end,
+           writes = case when carriers = '{}' then seen.writes else writes end
      where table_id = seen.table_id and number = coalesce(seen.number, number);
     if found then
       perform debezium.note_exposure(unnest(seen.carriers), false);

@@ -94,25 +94,39 @@ end $$;
 create table if not exists debezium.route_change (
   id bigint generated always as identity primary key,
   table_id oid not null,
-  number smallint not null,
+  number smallint, -- This is null if the table was dropped.
   column_name name,
   entry text, -- The entry that names this column or table, if any.
   carriers text[] not null, -- The tables whose topics get its values.
-  is_key boolean not null
+  is_key boolean not null,
+  -- These columns show whether rows were written between two routes.
+  xact_id xid8 default pg_current_xact_id(),
+  has_pages boolean,
+  writes bigint
 );
--- These columns show whether rows were written between two routes. Release 0.8.0 did not have them. A route without a number is a drop.
-select 'alter table debezium.route_change add began xid8 default pg_current_xact_id(), add has_pages boolean, add writes bigint,'
-       ' alter number drop not null'
- where pg_temp.lacks_column('debezium.route_change', 'writes')
-\gexec
 
--- DROP and TRUNCATE erase the counts of their transaction. Only a new file shows a TRUNCATE, so the file's number is part of the result,
--- which is good only for testing whether it has changed.
+-- Whether the current transaction may have created, truncated or rewritten the table. Each of these also renews its TOAST table, which a
+-- rename does not. The row of the system column ctid is as old as the table.
+create or replace function debezium.has_new_file(table_id oid) returns boolean
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+begin
+  return exists (
+    select from pg_class c
+     where oid = table_id and age(xmin) <= 0 and relkind = 'r'
+       and (relfilenode <> oid or exists (select from pg_attribute where (attrelid, attnum) = (table_id, -1) and age(xmin) <= 0))
+       and (reltoastrelid = 0 or exists (select from pg_class where oid = c.reltoastrelid and age(xmin) <= 0))
+  );
+end $$;
+
+-- The result is good only for testing whether it has changed. DROP and TRUNCATE erase the counts of their transaction, and only a new
+-- file shows a TRUNCATE, so the file's number is part of the result. PostgreSQL truncates a file that is already new without any trace,
+-- so the result for such a file never repeats.
 create or replace function debezium.count_own_writes(table_id oid) returns bigint
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
   return pg_stat_get_xact_tuples_inserted($1) + pg_stat_get_xact_tuples_updated($1) + pg_stat_get_xact_tuples_deleted($1)
-       + coalesce(pg_relation_filenode($1)::bigint, 0) * 1_000_000_000;
+       + coalesce(pg_relation_filenode($1)::bigint, 0) * 1_000_000_000
+       + case when debezium.has_new_file($1) then (extract(epoch from clock_timestamp()) * 1_000_000)::bigint else 0 end;
 end $$;
 
 -- This lacks what other sessions have written in the last few seconds.

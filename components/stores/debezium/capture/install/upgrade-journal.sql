@@ -1,6 +1,10 @@
--- Gives the journal of 0.7.0 its current columns. In a new or current database, this takes no lock.
+-- Gives the routes of 0.8.0 and the journal of 0.7.0 their current columns. In a new or current database, this takes no lock.
 do $$
 begin
+  if pg_temp.lacks_column('debezium.route_change', 'writes') then
+    alter table debezium.route_change add xact_id xid8 default pg_current_xact_id(), add has_pages boolean, add writes bigint,
+      alter number drop not null;
+  end if;
   if pg_temp.lacks_column('debezium.table_change', 'key_types') then
     alter table debezium.table_change add if not exists kind text, add key_types regtype[];
   end if;

@@ -26,7 +26,7 @@ begin
   end if;
   if pg_temp.lacks_column('debezium.exposed_topic', 'has_values') then
     alter table debezium.exposed_topic add has_values boolean not null default false;
-    alter table debezium.excluded_value add began xid8, add writes bigint;
+    alter table debezium.excluded_value add xact_id xid8, add writes bigint;
   end if;
   if to_regproc('debezium.note_change') is not null then
     drop function debezium.note_change, debezium.note_departure;

@@ -118,8 +118,10 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
   for (const text of placement.warnings) await log.warn(text);
   // Before the first update has marked the cluster, the state has nothing that could differ from it.
   const observed = found.owner ? { ...objects, Cluster: [...postgresqlClusters.values()] } : {};
-  await checkGenerations(found, settings);
-  const inForce = await withRunningImage(settings, postgresqlClusters);
+  const [inForce] = await Promise.all([
+    withRunningImage(settings, postgresqlClusters),
+    checkGenerations(found, settings),
+  ]);
   const [reconcilers, tls] = await Promise.all([findReconcilers(found), planTls(cluster, found, inForce, observed)]);
   kubeconfig ??= providerKubeconfig(context);
   return {

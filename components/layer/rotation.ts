@@ -6,6 +6,7 @@ import { configMap } from "../kubernetes/objects/objects.ts";
 import type { LiveLayer } from "../ownership/live-layer.ts";
 import { removeCommand, setCommand } from "../settings/commands.ts";
 import type { Settings } from "../settings/index.ts";
+import { publishedGeneration } from "../settings/rotation.ts";
 
 type Found = Pick<LiveLayer, "read" | "former" | "owner">;
 
@@ -15,8 +16,9 @@ const setting = "rotation.generations";
 const hasPublished = async ({ owner, read }: Found) =>
   owner && read({ apiVersion: "v1", kind: "ConfigMap", metadata: { namespace: "nx-backend", name: "shared-config" } });
 
-/** @throws Refusal if the update would revoke the generation that the applications' Secrets have, or bring a revoked one back */
-export async function checkGenerations(cluster: Found, { rotation: { generations } }: Settings): Promise<void> {
+/** @throws Refusal if the update would skip a step of a rotation, or bring a revoked generation back */
+export async function checkGenerations(cluster: Found, settings: Settings): Promise<void> {
+  const { generations } = settings.rotation;
   const [marked, completed] = await Promise.all(
     [rotationMark, rotationRecord].map(async (metadata) => {
       const note = await cluster.read({ apiVersion: "v1", kind: "ConfigMap", metadata });
@@ -46,12 +48,15 @@ export async function checkGenerations(cluster: Found, { rotation: { generations
   if (generations === undefined)
     throw refusal("the setting must stay, so that revoked logins are also revoked in a restored database", former);
   if (begun !== completed) throw refusal(`the update to ${former} has not finished, and must come first`, former);
-  const [revoking, overlapping] = [`${last}`, `${last},${last + 1}`];
-  if (generations === revoking || generations === overlapping) return;
-  throw refusal(
-    `the applications' Secrets have generation ${last}, so ${generations} cannot follow ${former}`,
-    former === revoking ? overlapping : revoking,
-  );
+  const next = former === `${last}` ? `${last},${last + 1}` : `${last}`;
+  if (generations === next) return;
+  // Somebody who has reverted the stack's file does not want to revoke anything.
+  if (publishedGeneration(settings) <= last)
+    throw refusal(
+      `the applications' Secrets have generation ${last}, so ${former} cannot return to ${generations}`,
+      former,
+    );
+  throw refusal(`${generations} would skip the step ${next}, and revoke credentials that may be in use`, next);
 }
 
 class RotationNote extends pulumi.ComponentResource {

@@ -168,12 +168,18 @@ test("after the page's cut, no topic has the erased customer, and the consumer g
 });
 
 test("the page's statements copy and drop a test database that has been used", async () => {
-  const [end = "", create = "", drop = ""] = blocksOf(page, "Test databases", "sql").join("").split("\n");
+  const [end = "", copy = ""] = blocksOf(page, "Test databases", "sql")
+    .join("")
+    .split(/(?<=commit;)\n/);
+  const recipe = [end, ...copy.trim().split("\n")];
   await query("create database test_template");
   await query("create table fixtures as select 1 as id", shared, { database: "test_template" });
-  for (const statement of [end, create]) await query(statement);
-  expect(await query("table fixtures", shared, { database: "test_1" })).toEqual([{ id: 1 }]);
-  for (const statement of [drop, drop.replace("test_1", "test_template")]) await query(statement);
+  // The second round drops the copy that the first one has used.
+  for (let round = 0; round < 2; round++) {
+    for (const statement of recipe) await query(statement);
+    expect(await query("delete from fixtures returning id", shared, { database: "test_1" })).toEqual([{ id: 1 }]);
+  }
+  for (const name of ["test_1", "test_template"]) await query(`drop database ${name} with (force)`);
 });
 
 test("the port stays when the pooler's pod is replaced", async () => {

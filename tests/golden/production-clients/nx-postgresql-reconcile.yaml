@@ -22,7 +22,7 @@ ConfigMap nx-persistent/nx-postgresql-reconcile (not in production):
     clients.sql: components/stores/postgresql/reconcile/clients.sql 479fcfa20741
     databases.sql: components/stores/postgresql/reconcile/databases.sql cd9d89314641
     extensions.sql: components/stores/postgresql/reconcile/extensions.sql 3015635c3a1e
-    generations.sql: components/stores/postgresql/reconcile/generations.sql b4b0281cebc1
+    generations.sql: components/stores/postgresql/reconcile/generations.sql c7b782ae814a
     locks.sql: components/stores/common/locks.sql f2e0733c5413
     logins.sql: components/stores/postgresql/reconcile/logins.sql a6bd9faa0764
     migrations.sql: components/stores/postgresql/reconcile/migrations.sql 3ee4f56f756a
@@ -151,7 +151,7 @@ Job nx-persistent/nx-postgresql-reconcile (not in production):
       metadata:
         annotations:
           checksum/client-reports: 9b95e697494834fcb3c35c1c5a0f912a8bdd2b0971aeb5c7d62b94c0f5ceaffa
-          checksum/files: d220f65bb25b146fd1229d00e95f3c9d3ca86ded67c925064310236f9ee02a31
+          checksum/files: 6142f9e58940d38a0a1b0c8a25072d8263214e5c03d30174c33bd3acbdddded2
           checksum/primary-server: nx-postgresql
         labels:
           app.kubernetes.io/managed-by: pulumi

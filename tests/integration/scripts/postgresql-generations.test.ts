@@ -16,7 +16,7 @@ import { settingsWith } from "../../support/preflight.ts";
 import { scripts } from "../../support/servers/server.ts";
 import { Container } from "./container.ts";
 import { onOperator, onStatefulSets, startPooler } from "./pooler-config.ts";
-import { application, database, reconciledPrimary } from "./reconciled.ts";
+import { application, database, firstPassword, reconciledPrimary } from "./reconciled.ts";
 
 const { primary, reconcile, as } = reconciledPrimary(26360);
 const poolerPort = 26362;
@@ -27,12 +27,13 @@ const [first, second] = [`${application}.a`, `${application}.b`];
 const passwords = new Map<string, string>();
 
 /** Mounts the Secret of these generations, and returns the settings. */
-function mount(generations: string, clients: object) {
+function mount(generations: string, clients: object, revoked: readonly string[] = []) {
   const given = { clients, rotation: { generations }, postgresql: { maxConnections: 200 } };
   const logins = furtherLogins(settingsWith(given)).map(({ name, role, passwordVersion }) => {
     passwords.set(name, `${name}-${passwordVersion}`);
     return [name, { role, verifier: scramVerifier(`${name}-${passwordVersion}`) }];
   });
+  for (const role of revoked) logins.push([role, { role, verifier: scramVerifier(firstPassword(role)) }]);
   mkdirSync(secret, { recursive: true });
   writeFileSync(path.join(secret, "logins"), JSON.stringify(Object.fromEntries(logins)));
   return given;
@@ -96,6 +97,31 @@ test("two generations work side by side, and a revoked one never returns", () =>
   }
   expect(primary.run("grep", "-rc", "SCRAM-SHA-256\\$", `${primary.environment["PGDATA"]}/log`).output).toMatch(/:0$/m);
 });
+
+test("the manual's recipe for test databases ends the sessions of a further login", async () => {
+  expect(ask(first, "create database test_template")).toBe("");
+  const recipe = blocksOf("docs/develop.md", "Test databases", "sql").join("").split(/;\s/);
+  const client = await connect(first);
+  for (const used of ["test_template", "test_1"]) {
+    const kept = await connect(first, used);
+    for (const statement of recipe) await client.query(statement);
+    await expect(kept.query("select 1")).rejects.toThrow();
+  }
+  await client.end();
+  expect(ask(first, "select datdba::regrole from pg_database where datname = 'test_1'")).toBe(application);
+});
+
+test.each([application, "reports"])(
+  "a password that %s.a has given its revoked role ends with the next step",
+  (role) => {
+    expect(ask(`${role}.a`, "alter role current_user password 'chosen'")).toBe("");
+    expect(as(role, "select 1", "chosen")).toBe("1");
+    mount("3,4", both, [role]);
+    expect(primary.job(path.join(scripts, "reconcile/generations.sql"))).toEqual(done);
+    expect(as(role, "select 1", "chosen")).toContain("authentication failed");
+    expect(as(role, "select 1")).toBe("1");
+  },
+);
 
 describe.each([
   ["StatefulSets", pgbouncer, onStatefulSets],

@@ -14,6 +14,7 @@ cpSync(path.resolve(import.meta.dirname, "../../../components/stores/postgresql/
 });
 export const database = "nx_seller_core";
 export const application = "nx_seller_operator";
+export const firstPassword = (user: string) => (user === application ? `${user}-first` : `${user}-1`);
 
 export const reports = (postgresql: object, more = {}) => ({ clients: { reports: { postgresql, ...more } } });
 
@@ -36,11 +37,7 @@ export function reconciledPrimary(port: number) {
 
   const apply = (given: Parameters<typeof reconcile>[0]) => expect(reconcile(given)).toEqual({ code: 0, output: "" });
 
-  function as(
-    user: string,
-    statement: string,
-    password = user === application ? `${user}-first` : `${user}-1`,
-  ): string {
+  function as(user: string, statement: string, password = firstPassword(user)): string {
     const address = `host=127.0.0.1 dbname=${database} user=${user} password=${password}`;
     return primary.run("psql", "-XAtq", "-c", statement, address).output.trim();
   }

@@ -25,6 +25,11 @@ begin
       from jsonb_each(current_setting('data_layer.logins')::jsonb) join pg_roles as role on rolname = value ->> 'role'
      where shobj_description(role.oid, 'pg_authid') = 'client of the BANA data layer' or rolname = 'nx_seller_operator'
   loop
+    -- This is a revoked first login. The later ones act as its role, so they can have changed its password.
+    if declared.name = declared.rolname then
+      execute format('alter role %I password %L', declared.name, declared.verifier);
+      continue;
+    end if;
     if not exists (select from pg_roles where rolname = declared.name) then
       execute format('create role %I; comment on role %1$I is %L', declared.name, current_setting('data_layer.further_mark'));
     end if;

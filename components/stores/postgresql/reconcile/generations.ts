@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { clientsOf } from "../../../settings/clients.ts";
 import type { Settings } from "../../../settings/index.ts";
-import { laterLogins } from "../../../settings/rotation.ts";
+import { hasFirstGeneration, laterLogins } from "../../../settings/rotation.ts";
 import type { PostgresqlStore } from "../../../contract/stores.ts";
 import { checksum, readFiles } from "../../../kubernetes/objects/config-files.ts";
 import { repeatWarnings } from "../../../kubernetes/objects/job-warnings.ts";
@@ -29,7 +29,7 @@ export const furtherLogins = (settings: Settings) =>
  * @param opts must wait for the clients' roles
  */
 export function laterGenerations(
-  args: StoreContext & { readonly postgresql: PostgresqlStore },
+  args: StoreContext & { readonly postgresql: PostgresqlStore; readonly first: readonly ClientLogin[] },
   opts: pulumi.CustomResourceOptions & { readonly parent: pulumi.Resource },
 ) {
   const own = { parent: opts.parent };
@@ -37,7 +37,8 @@ export function laterGenerations(
     (each) => [each.role, new ClientLogin({ store: "postgresql", namespace }, each, own)] as const,
   );
   const logins = declared.map(([, login]) => login);
-  const byName = declared.map(
+  const revoked = hasFirstGeneration(args.settings) ? [] : [args.postgresql.app, ...args.first];
+  const byName = [...declared, ...revoked.map((login) => [login.username, login] as const)].map(
     ([role, { username, password }]) => [username, { role, verifier: password.apply(scramVerifier) }] as const,
   );
   const secret = opaqueSecret(name, { namespace }, { logins: pulumi.jsonStringify(Object.fromEntries(byName)) }, own);

@@ -96,7 +96,9 @@ export class PostgresqlReconcile extends pulumi.ComponentResource {
       env: { DECLARED: literal(JSON.stringify({ databases: wantedDatabases(settings) })) },
     };
     const roles = first.length > 0 ? [sqlJob("nx-postgresql-logins", args, logins, early)] : [];
-    const later = usesGenerations(settings) ? laterGenerations(args, { ...own, dependsOn: roles }) : undefined;
+    const later = usesGenerations(settings)
+      ? laterGenerations({ ...args, first }, { ...own, dependsOn: roles })
+      : undefined;
     this.logins = [...first, ...(later?.logins ?? [])];
     this.loginsReady = [...roles, ...(later ? [later.ready] : [])];
     const secrets = { ...job.secrets, ...later?.secrets };

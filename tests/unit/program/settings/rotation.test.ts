@@ -67,7 +67,6 @@ describe("a change of the generations", () => {
     [undefined, "1,2"],
     ["1", "1,2"],
     ["1,2", "2"],
-    ["1,2", "2,3"],
     ["2", "2"],
     ["9", "9,10"],
   ])("from %s to %s is accepted", async (from, to) => {
@@ -78,8 +77,9 @@ describe("a change of the generations", () => {
     [undefined, "2", "1,2"],
     ["1", "2,3", "1,2"],
     ["2", "3", "2,3"],
-    ["2", "1,2", "2,3"],
-    ["2,3", "2", "3"],
+    ["1,2", "2,3", "2"],
+    ["2", "1,2", "2"],
+    ["2,3", "2", "2,3"],
     ["2,3", "4,5", "3"],
     ["3", undefined, "3"],
   ])("from %s to %s is refused, and %s is suggested", async (from, to, fix) => {

@@ -56,7 +56,10 @@ export async function checkGenerations(cluster: Found, settings: Settings): Prom
       `the applications' Secrets have generation ${last}, so ${former} cannot return to ${generations}`,
       former,
     );
-  throw refusal(`${generations} would skip the step ${next}, and revoke credentials that may be in use`, next);
+  throw refusal(
+    `${generations} would skip the step ${next}, which may follow once all applications have the credentials of generation ${last}`,
+    next,
+  );
 }
 
 class RotationNote extends pulumi.ComponentResource {

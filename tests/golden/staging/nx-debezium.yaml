@@ -34,7 +34,7 @@ ConfigMap nx-persistent/nx-postgresql-cdc-init:
     reports.sql: components/stores/debezium/capture/status/reports.sql 30b75cd88a89
     requests.sql: components/stores/debezium/capture/after-commit/requests.sql fe77fc15a685
     returned-schemas.sql: components/stores/debezium/capture/in-statement/returned-schemas.sql ec1b2c2af32e
-    routes.sql: components/stores/debezium/capture/in-statement/routes.sql 7b48e7c01e10
+    routes.sql: components/stores/debezium/capture/in-statement/routes.sql efd13bd8fdb7
     shape.sql: components/stores/debezium/capture/in-statement/shape.sql 4c67560af9fb
     signals.sql: components/stores/debezium/capture/after-commit/signals.sql c1d03042b428
     snapshots.sql: components/stores/debezium/capture/after-commit/snapshots.sql 2804c6c5f84b
@@ -427,7 +427,7 @@ Job nx-persistent/nx-postgresql-cdc-init:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: b4e97bbae3e91b297343a0161c6b570edec7f4d884d76724778654057affb93f
+          checksum/files: ff61c3be8c2ba87e72968a082366fdd0c3edc29cb32064376f33a09395f83b29
           checksum/primary-server: nx-postgresql-primary
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -1,5 +1,6 @@
 /** Whether the database assumes that excluded values have reached a topic, after their exposure has ended. */
 import { expect, test } from "@jest/globals";
+import { utimesSync } from "node:fs";
 import { debezium } from "../../../components/settings/debezium.ts";
 import { heartbeat } from "../../../components/stores/debezium/capture/pods.ts";
 import { excludingDatabase, keyless, outside, partitioned, usual } from "./excluding.ts";
@@ -129,6 +130,21 @@ test.each([
   await app("create unique index on sale.users (hash)");
   await migrate(`begin; ${migration}; commit`);
   expect([await exposures(), await leaked()]).toEqual([[], topic]);
+});
+
+test("an old partition without a TOAST table is detached and dropped without a failure, although it was once rewritten", async () => {
+  await migrate(`${partitioned("users", "hash varchar(9)")}; alter table sale.users add n serial`);
+  await forget();
+  const [file = ""] = await superuser(
+    "select current_setting('data_directory') || '/' || pg_relation_filepath('sale.part')",
+  );
+  await superuser("checkpoint");
+  utimesSync(file, 0, 0);
+  await migrate("alter table sale.users detach partition sale.part; drop table sale.part");
+  expect([await leaked(), await superuser("select name from debezium.exposed_topic")]).toEqual([
+    undefined,
+    ["sale.part"],
+  ]);
 });
 
 test("two transactions in one query, which have the same time, are told apart", async () => {

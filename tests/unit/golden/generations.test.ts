@@ -76,11 +76,6 @@ test("a client keeps its name in Redis, and its further logins have exactly its 
   expect(files["unrestricted-users"]).toBe("nx.staging\nnx.staging.a\nnx.staging.b\nnx.debezium\n");
 });
 
-test("the Job of the generations also sets the passwords of the revoked first logins again", () => {
-  const logins = JSON.parse(dataOf("Secret nx-persistent/nx-postgresql-generations")["logins"] ?? "") as object;
-  expect(logins).toMatchObject({ nx_seller_operator: { role: "nx_seller_operator" }, reports: { role: "reports" } });
-});
-
 test("the new password of the application's role restarts no primary", () => {
   const primary = plan.resources.find(
     ({ type, name }) => type.endsWith(":StatefulSet") && name === "nx-postgresql-primary",

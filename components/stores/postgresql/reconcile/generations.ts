@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { clientsOf } from "../../../settings/clients.ts";
 import type { Settings } from "../../../settings/index.ts";
 import { hasFirstGeneration, laterLogins } from "../../../settings/rotation.ts";
+import type { Credential } from "../../../contract/credential.ts";
 import type { PostgresqlStore } from "../../../contract/stores.ts";
 import { checksum, readFiles } from "../../../kubernetes/objects/config-files.ts";
 import { repeatWarnings } from "../../../kubernetes/objects/job-warnings.ts";
@@ -37,10 +38,18 @@ export function laterGenerations(
     (each) => [each.role, new ClientLogin({ store: "postgresql", namespace }, each, own)] as const,
   );
   const logins = declared.map(([, login]) => login);
-  const revoked = hasFirstGeneration(args.settings) ? [] : [args.postgresql.app, ...args.first];
-  const byName = [...declared, ...revoked.map((login) => [login.username, login] as const)].map(
-    ([role, { username, password }]) => [username, { role, verifier: password.apply(scramVerifier) }] as const,
-  );
+  const entry = (role: string, { username, password }: Credential, saltKey = password) =>
+    [username, { role, verifier: pulumi.all([password, saltKey]).apply((given) => scramVerifier(...given)) }] as const;
+  const { app } = args.postgresql;
+  // Each first login keeps the salt that CloudNativePG or logins.sql gives it, because a new one would upset PgBouncer.
+  const firstEntries = () => [
+    entry(app.username, app, app.checksum),
+    ...args.first.map((login) => entry(login.username, login)),
+  ];
+  const byName = [
+    ...declared.map(([role, login]) => entry(role, login)),
+    ...(hasFirstGeneration(args.settings) ? [] : firstEntries()),
+  ];
   const secret = opaqueSecret(name, { namespace }, { logins: pulumi.jsonStringify(Object.fromEntries(byName)) }, own);
   // The Job copies the settings that admit a client to its databases.
   const rights = JSON.stringify(clientsOf(args.settings.clients, "postgresql").map((client) => client.rights));

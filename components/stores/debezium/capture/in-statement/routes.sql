@@ -106,7 +106,7 @@ create table if not exists debezium.route_change (
 );
 
 -- Whether the current transaction may have created, truncated or rewritten the table. Each of these also renews its TOAST table, which a
--- rename does not. The row of the system column ctid is as old as the table.
+-- rename does not. The row of the system column ctid is as old as the table. The file's time allows for the clock of a file server.
 create or replace function debezium.has_new_file(table_id oid) returns boolean
   language plpgsql set search_path = pg_catalog, pg_temp as $$
 begin
@@ -115,6 +115,7 @@ begin
      where oid = table_id and age(xmin) <= 0 and relkind = 'r'
        and (relfilenode <> oid or exists (select from pg_attribute where (attrelid, attnum) = (table_id, -1) and age(xmin) <= 0))
        and (reltoastrelid = 0 or exists (select from pg_class where oid = c.reltoastrelid and age(xmin) <= 0))
+       and (pg_stat_file(pg_relation_filepath(oid), true)).modification > now() - interval '1 minute'
   );
 end $$;
 

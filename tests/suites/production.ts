@@ -3,6 +3,13 @@ import { ofClients, ofParameters, ofRotation, ofTls, type Suite } from "./suite.
 
 const production = (...files: readonly string[]) => files.map((file) => `production/${file}`);
 
+const ofStrimzi = [
+  "components/stores/kafka/strimzi",
+  "components/layer/operators/strimzi.ts",
+  "components/layer/network/strimzi-flows.ts",
+  "docs/kafka-on-strimzi.md",
+];
+
 export const productionSuites: readonly Suite[] = [
   {
     name: "production-install",
@@ -285,18 +292,30 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-strimzi",
-    minutes: 58,
+    minutes: 80,
+    stack: "local-production",
+    nodes: 3,
+    startsEmpty: true,
+    settings: {
+      ...fewerReplicas,
+      "typesense.replicas": 1,
+      ...forWriters,
+      ...forGenerations,
+      "postgresql.maxConnections": 150,
+    },
+    needs: "BANA_STRIMZI",
+    files: production("kafka-operator"),
+    covers: [...ofStrimzi, "tests/stacks/Pulumi.production.yaml"],
+  },
+  {
+    name: "production-brokers",
+    minutes: 25,
     stack: "local-production",
     nodes: 3,
     startsEmpty: true,
     settings: { ...fewOtherPods, ...fewerReplicas },
     needs: "BANA_STRIMZI",
-    files: production("kafka-operator"),
-    covers: [
-      "components/stores/kafka/strimzi",
-      "components/layer/operators/strimzi.ts",
-      "components/layer/network/strimzi-flows.ts",
-      "docs/kafka-on-strimzi.md",
-    ],
+    files: production("kafka-upgrade"),
+    covers: ofStrimzi,
   },
 ];

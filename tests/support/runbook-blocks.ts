@@ -20,7 +20,7 @@ const ownTest = { runBy: "support/runbook.ts" };
 const atRequired = { runBy: "tls-required.test.ts" };
 const atTheLimit = { runBy: "../integration/scripts/postgresql-wraparound.test.ts" };
 const withDamage = { runBy: "../integration/scripts/postgresql-aging.test.ts" };
-const noStrimzi = "the embedded cluster has no Strimzi, unless it is given its images";
+const noStrimzi = "they need Strimzi, so only the suite production-strimzi runs them";
 
 /** The blocks of each section, in the page's order. */
 export const runbookBlocks: Readonly<Record<string, readonly Block[]>> = {
@@ -34,7 +34,7 @@ export const runbookBlocks: Readonly<Record<string, readonly Block[]>> = {
   "A full volume": [
     { prints: both(...["postgresql", "redis", "kafka", "typesense"].map((store) => RegExp(`free: pod/nx-${store}`))) },
     ownTest,
-    { notRun: noStrimzi },
+    { runBy: "support/production/strimzi-runbook.ts" },
   ],
   "PostgreSQL is down": [{ prints: { Staging: [/LOG: /], Production: [/Cluster in healthy state/] } }],
   "A successor is lost": [{ prints: { Production: [/^(nx-postgresql-\d+) +\1$/m] } }],

@@ -1,15 +1,24 @@
-/** Kafka under the real Strimzi, on three nodes, while clients write. */
-import { ApplicationPod } from "../support/application-pod.ts";
+/** The stack `production` as it is shipped, with the real Strimzi on three nodes, while clients write. */
+import { mandatoryPolicies } from "../../../tools/launcher/pulumi/policy-pack.ts";
+import { runExamples } from "../../integration/develop/examples.ts";
 import { eventually } from "../../support/eventually.ts";
+import { blocksOf } from "../../support/page.ts";
+import { ApplicationPod } from "../support/application-pod.ts";
+import { removeApplication, start, startApplication, type ChangeEvent } from "../support/cdc.ts";
+import { copyEquals } from "../support/consumer-copy.ts";
+import { startForwarder } from "../support/forwarder.ts";
 import { get } from "../support/kubernetes.ts";
 import { launch, tryLaunch } from "../support/launcher.ts";
 import { bringBack, drain, kill, noticedAsLost, workers } from "../support/nodes/nodes.ts";
 import { redundant, workloadPods } from "../support/nodes/placement.ts";
 import { Writers } from "../support/nodes/writers.ts";
-import { commandsOf } from "../../support/page.ts";
-import { chooseStrimzi, kafkaServers, loggedVersion, serversScheduledSince } from "../support/production/strimzi.ts";
-import { paste } from "../support/runbook.ts";
-import { configure, copyOfConfiguration, planned, pulumi, tryPulumi } from "../support/stack.ts";
+import { pageShell } from "../support/page-shell.ts";
+import { sql } from "../support/production/cluster.ts";
+import { chooseShippedProduction } from "../support/production/shipped.ts";
+import { kafkaServers, loggedVersion } from "../support/production/strimzi.ts";
+import { describeStrimziRunbook } from "../support/production/strimzi-runbook.ts";
+import { Applications } from "../support/rotated-applications.ts";
+import { configure, planned, pulumi } from "../support/stack.ts";
 import { expectOnlyVerifiedTls, expectToolsToConnect } from "../support/tls/checks.ts";
 
 const writers = new Writers();
@@ -19,42 +28,51 @@ const client = new ApplicationPod("reports", "client-rights.mjs", {
 });
 const ask = async (...args: string[]): Promise<unknown> => JSON.parse(await client.run(args, { timeout: 120 }));
 const up = () => pulumi("up", "--yes", "--skip-preview", "--suppress-outputs");
-const tool = (command: string) => launch(["connect", "kafka", "--", ...command.split(" ")]);
 const events = "nx_seller_core.public.acknowledged";
 const failures: number[] = [];
+const patience = { timeout: 300, interval: 3 };
 
-const page = "docs/kafka-on-strimzi.md";
-const shownVersions = async () => (await paste(commandsOf(page, "Show the versions").join("\n"))).trim();
-const finalizedMetadata = async () =>
-  /metadata\.version\s.*FinalizedVersionLevel: (\S+)/.exec(await tool("kafka-features.sh describe"))?.[1];
+/** Each row of the writers also changes or deletes a customer, so that a copy depends on the order of the events. */
+const customers = `set role nx_seller_operator;
+  create table sale.customers (id int primary key, note text);
+  create function sale.change_customer() returns trigger language plpgsql as $$
+  begin
+    insert into sale.customers values (new.id % 97, new.id) on conflict (id) do update set note = excluded.note;
+    delete from sale.customers where id = new.id % 89 and new.id % 5 = 0;
+    return null;
+  end $$;
+  create trigger change_customer after insert on public.acknowledged for each row execute function sale.change_customer()`;
+const customerEvents = "nx_seller_core.sale.customers";
 
-/** Runs the commands in a section of the page, and returns the output of the last one. */
-async function follow(title: string): Promise<string> {
-  let output = "";
-  // The embedded cluster cannot pull Apache's image. Strimzi's has the same tools in the same folder.
-  for (const line of commandsOf(page, title, { "apache/kafka:": "quay.io/strimzi/kafka:1.0.1-kafka-" }))
-    output = await (line === "pulumi up" ? up() : pulumi(...line.split(" ").slice(1)));
-  return output;
+/** Stops the writers until a new consumer's copy equals the table, and returns the events that it has read. */
+async function readCopy(): Promise<readonly ChangeEvent[]> {
+  await Promise.all([writers.remove(), startApplication()]);
+  const consumer = start<ChangeEvent>("follow", customerEvents);
+  await copyEquals(consumer, "sale.customers", sql);
+  await Promise.all([removeApplication(), writers.start()]);
+  return consumer.lines;
 }
 
-/** Every worker has a broker and a controller. This one has neither the only Typesense node nor the only Debezium worker. */
+/** Every worker has a broker and a controller. This one does not have the only Typesense node. */
 async function expendableNode(): Promise<string> {
-  const single = (await workloadPods()).filter(({ metadata }) => /^nx-(typesense|debezium)-/.test(metadata.name));
+  const single = (await workloadPods()).filter(({ metadata }) => /^nx-typesense-\d/.test(metadata.name));
   const node = workers.find((worker) => single.every(({ spec }) => spec.nodeName !== worker));
-  if (node === undefined) throw new Error("every worker runs a pod of Typesense or Debezium");
+  if (node === undefined) throw new Error("every worker runs Typesense");
   return node;
 }
 
 beforeAll(async () => {
-  await chooseStrimzi();
+  await chooseShippedProduction();
   await configure("clients.reports.kafka.read[0]", events);
-  await configure("clients.reports.kafka.write[0]", "reports.");
-  await writers.deploy();
-  await client.start();
+  await configure("clients.reports.kafka.write[1]", "reports.");
+  await pulumi("up", "--yes", "--suppress-outputs", ...mandatoryPolicies);
+  await Promise.all([writers.start(), client.start()]);
+  await sql(customers);
 });
-afterAll(() => Promise.all([writers.remove(), client.remove()]));
+afterAll(() => Promise.all([writers.remove(), client.remove(), removeApplication()]));
 
-test("rows reach the events and the search, no two brokers or controllers share a node, and a second preview shows no change", async () => {
+test("the first deployment runs Kafka 4.2.0, can lose any node, brings rows to the events and the search, and leaves no change", async () => {
+  expect(await Promise.all((await kafkaServers()).map(loggedVersion))).toEqual(Array(6).fill("4.2.0"));
   await redundant();
   expect(await writers.losses()).toEqual([]);
   expect(await planned()).toEqual([]);
@@ -68,44 +86,49 @@ test("a client has its rights, and no others", async () => {
   expect(await ask("send", events)).toEqual(refused);
 });
 
-test("the upgrade to Kafka 4.2.0 restarts each server once, keeps the metadata version, and applies kafka.config", async () => {
-  expect(await shownVersions()).toBe("4.1.1 4.1-IV1");
-  // These settings share the upgrade's rolling restart, which takes minutes.
-  await configure('kafka.config["num.io.threads"]', "16");
-  // Read-only, and not spelled as Kafka reports it.
-  await configure('kafka.config["auto.leader.rebalance.enable"]', "FALSE");
-  const began = Date.now();
-  await follow("Run the new version");
-
-  // Nothing waits here, because the update must have waited.
-  const servers = await kafkaServers();
-  expect(await shownVersions()).toBe("4.2.0 4.1-IV1");
-  expect(await Promise.all(servers.map(loggedVersion))).toEqual(Array(6).fill("4.2.0"));
-  expect(await finalizedMetadata()).toBe("4.1-IV1");
-  expect(await serversScheduledSince(began)).toEqual(servers.map(({ metadata }) => metadata.name).sort());
-  const inForce = await tool("kafka-configs.sh --describe --all --broker 0");
-  expect(inForce).toContain(" num.io.threads=16 ");
-  expect(inForce).toContain(" auto.leader.rebalance.enable=false ");
-  await writers.flow();
+test("all examples of docs/clients.md run on the host, through the forwarder", async () => {
+  const forwarder = await startForwarder();
+  const { printed, expected } = await runExamples(forwarder.env, /./).finally(forwarder.stop);
+  expect(printed).toEqual(expected);
 });
 
-test("the metadata version rises without a restart, and the whole upgrade has lost nothing", async () => {
-  const uids = async () => (await kafkaServers()).map(({ metadata }) => metadata.uid);
-  const before = await uids();
-  expect(await follow("Raise the metadata version")).toContain("the metadata version 4.1-IV1 rises");
-  expect(await shownVersions()).toBe("4.2.0 4.2-IV1");
-  expect(await finalizedMetadata()).toBe("4.2-IV1");
+test("after the cut of docs/develop.md, the topic no longer has an erased customer", async () => {
+  await sql("insert into sale.customers values (1000, 'erasable'); delete from sale.customers where id = 1000");
+  const now = await sql("select now()");
+  await eventually(async () => (await sql(`select debezium.captured_until() > '${now}'`)) === "t", patience);
+  const readsErased = async () => JSON.stringify(await readCopy()).includes("erasable");
+  expect(await readsErased()).toBe(true);
+  const [send = "", cut = ""] = blocksOf("docs/develop.md", "Cut a topic", "sh");
+  const type = pageShell("");
+  await type(send);
+  await eventually(() => launch(["status"]), patience);
+  expect(await type(cut)).toContain("low_watermark");
+  expect(await readsErased()).toBe(false);
+});
+
+test("a rotation with overlap fails no operation, except in Typesense's restart, and then every node refuses generation 1", async () => {
+  const [first, second] = [new Applications("1"), new Applications("2")];
+  try {
+    await first.start();
+    await first.prepare();
+    await first.work();
+    await configure("rotation.generations", "1,2");
+    await up();
+    await second.start();
+    await second.work();
+    await first.stop();
+    expect([...first.takeErrors(), ...second.takeErrors()]).toEqual([]);
+
+    await Promise.all([writers.restart(), client.remove().then(() => client.start())]);
+    await configure("rotation.generations", "2");
+    await up();
+    await first.expectLogins("refused");
+    await second.stop();
+    expect(second.takeErrors().filter((error) => !error.startsWith("typesense: "))).toEqual([]);
+  } finally {
+    await Promise.all([first.remove(), second.remove()]);
+  }
   expect(await writers.losses()).toEqual([]);
-  // This reconciliation would also have restarted the servers if kafka.config differed from what Kafka reports.
-  expect(await uids()).toEqual(before);
-});
-
-test("a number of threads that Kafka would reject is refused", async () => {
-  const file = copyOfConfiguration("threads");
-  await configure('kafka.config["num.io.threads"]', "64", file);
-  const { code, stdout } = await tryPulumi(["preview"], file);
-  expect(stdout).toContain("num.io.threads cannot go from 16 to 64");
-  expect(code).not.toBe(0);
 });
 
 test("a drain ends, and loses nothing", async () => {
@@ -131,6 +154,8 @@ test("while a node is dead, writes go on, status fails, and an update adds a use
   await redundant();
   expect(await writers.losses(...failures)).toEqual([]);
 });
+
+describeStrimziRunbook(writers);
 
 async function stepTo(mode: string): Promise<void> {
   await configure("tls.mode", mode);
@@ -162,4 +187,8 @@ test("the step back, with new keys, loses nothing", async () => {
   await writers.flow();
   await writers.restart({ APP_ENV_TLS_CA: "" });
   expect(await writers.losses(...failures)).toEqual([]);
+});
+
+test("at the end, a consumer's copy equals its table", async () => {
+  expect(new Set((await readCopy()).map(({ op }) => op))).toEqual(new Set(["r", "c", "u", "d", "tombstone"]));
 });

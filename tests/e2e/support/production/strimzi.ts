@@ -10,11 +10,14 @@ import { mergeConfiguration } from "../configuration-file.ts";
 import { kubectl, list, type KubernetesObject, type Pod } from "../kubernetes.ts";
 import { session } from "../session.ts";
 
+/** The name without Kafka's version. The embedded cluster cannot pull Apache's image, but Strimzi's has the same tools in the same folder. */
+export const kafkaImages = "quay.io/strimzi/kafka:1.0.1-kafka-";
+
 const images = {
   "operator.tar": "quay.io/strimzi/operator:1.0.1",
-  "kafka-4.1.1.tar": "quay.io/strimzi/kafka:1.0.1-kafka-4.1.1",
+  "kafka-4.1.1.tar": `${kafkaImages}4.1.1`,
   // The operator also takes Cruise Control from this image.
-  "kafka-4.2.0.tar": "quay.io/strimzi/kafka:1.0.1-kafka-4.2.0",
+  "kafka-4.2.0.tar": `${kafkaImages}4.2.0`,
 };
 
 /** Imports the images into the workers, and configures the stack to install the operator and run Kafka on it. */

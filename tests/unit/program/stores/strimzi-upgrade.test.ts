@@ -11,7 +11,7 @@ const settings = { kafka: production["kafka"], images: production["images"] };
 const shipped = settingsWith(settings);
 const { version } = shipped.kafka.strimzi;
 
-test("the stack file has the versions of the documented upgrade, which the suite production-strimzi follows", () => {
+test("the stack file has the versions of the documented upgrade, which the suite production-brokers follows", () => {
   expect(commandsOf("docs/kafka-on-strimzi.md", "Run the new version")).toEqual([
     `pulumi config set --path bana-data-layer:kafka.strimzi.metadataVersion 4.1-IV1`,
     `pulumi config set --path bana-data-layer:kafka.strimzi.version ${version}`,

@@ -49,14 +49,12 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-cdc",
-    minutes: 35,
     stack: "local",
     files: ["cdc-health", "cdc-events", "cdc-failures", "cdc-exclude", "cdc-completeness"],
     covers: ["components/stores/debezium", "docs/events.md", "docs/event-types.md", "docs/examples/copy.mjs"],
   },
   {
     name: "local-clients",
-    minutes: 12,
     stack: "local",
     files: ["ci", "clients-page", "connect", "read-only", "recipes", "userland", "kafka"],
     covers: [
@@ -118,7 +116,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-settings",
-    minutes: 18,
     stack: "local",
     files: ["client-rights", "server-parameters"],
     covers: [...ofClients, ...ofParameters],
@@ -148,7 +145,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-major",
-    minutes: 8,
     stack: "local",
     startsEmpty: true,
     files: ["move-postgresql"],

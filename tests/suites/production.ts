@@ -40,7 +40,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-major",
-    minutes: 26,
     stack: "local-production",
     settings: {
       ...fewOtherPods,
@@ -172,7 +171,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-rotation",
-    minutes: 14,
     stack: "local-production",
     settings: { ...fewerReplicas, ...forGenerations, "debezium.workers": 1 },
     files: production("generations"),

@@ -1,6 +1,7 @@
-import { pbkdf2Sync, randomBytes } from "node:crypto";
+import { pbkdf2, randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { promisify } from "node:util";
 import {
   alterUserScramCredentialsV0,
   describeUserScramCredentialsV0,
@@ -33,12 +34,14 @@ export async function applyUsers(broker: Connection, credentials: string, files:
     ({ user, credentialInfos }) =>
       !kept.has(user) && !credentialInfos.some((each) => each.mechanism === mechanism && each.iterations === locked),
   );
+  // With many users, salting takes most of the Job's time, so it runs on all cores.
+  const salted = declared.map(async (name) => {
+    const [password, salt] = [readFileSync(path.join(credentials, name)), randomBytes(24)];
+    const saltedPassword = await promisify(pbkdf2)(password, salt, iterations, 64, "sha512");
+    return { name, mechanism, iterations, salt, saltedPassword };
+  });
   const changes = [
-    ...declared.map((name) => {
-      const salt = randomBytes(24);
-      const saltedPassword = pbkdf2Sync(readFileSync(path.join(credentials, name)), salt, iterations, 64, "sha512");
-      return { name, mechanism, iterations, salt, saltedPassword };
-    }),
+    ...(await Promise.all(salted)),
     ...removed.map(({ user: name }) => ({
       name,
       mechanism,

@@ -231,7 +231,7 @@ Job nx-broker/nx-kafka-acls (not in staging):
       metadata:
         annotations:
           checksum/files: 4ad9fa6e7b76c7bf598b94981d9f0bea40bded6ca0e883c3a8d8a62fad8bba9f
-          checksum/program: f6796985fd7d6b236b96183270dc7c79eea9607f4d7eb885911325709ca7c37c
+          checksum/program: 95324f3b6989fc1b868bd4ba767e81e2f936249c7bd0a32f8f9c0f5f0f136de3
         labels:
           app.kubernetes.io/managed-by: pulumi
           app.kubernetes.io/name: kafka-init

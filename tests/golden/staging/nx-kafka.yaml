@@ -100,7 +100,7 @@ Job nx-broker/nx-kafka-scram-init:
     template:
       metadata:
         annotations:
-          checksum/program: f6796985fd7d6b236b96183270dc7c79eea9607f4d7eb885911325709ca7c37c
+          checksum/program: 95324f3b6989fc1b868bd4ba767e81e2f936249c7bd0a32f8f9c0f5f0f136de3
           checksum/user-nx.debezium: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
           checksum/user-nx.staging: 85317eb0f9081f1955d2fddedb56fcd114aeffb1066b1ca9c29e7ecb303c7b16
         labels:

@@ -4,8 +4,9 @@ set -eu
 http=$(dirname "$0")/http.sh
 
 # Raft can deadlock in a leader that wakes up after a pause, while the API's port stays open. This page needs Raft's lock. Unlike /health,
-# it also answers while a node loads its data or has no leader.
-PORT=$RAFT_PORT TLS_CA='' TYPESENSE_API_KEY='' bash "$http" "$TYPESENSE_PEERING_ADDRESS" /raft_stat/default_group >/dev/null
+# it also answers while a node loads its data or has no leader. The probe's own timeout would end only this script, and containerd
+# would then wait for the request, which keeps the output open.
+PORT=$RAFT_PORT TLS_CA='' TYPESENSE_API_KEY='' timeout 5 bash "$http" "$TYPESENSE_PEERING_ADDRESS" /raft_stat/default_group >/dev/null
 
 # A node that has caught up from the leader's snapshot lists the right API keys, but accepts those that it had before, with their former
 # rights, until it restarts. keys.mjs keeps a key whose right changes with every other key, so that this shows. No answer proves nothing.

@@ -3,7 +3,7 @@ ConfigMap nx-search/nx-typesense:
   data:
     check.sh: components/stores/typesense/check.sh ca43bf4513b9
     http.sh: components/stores/typesense/http.sh 022715c2240a
-    server-alive.sh: components/stores/typesense/server-alive.sh 3b1e07e57b53
+    server-alive.sh: components/stores/typesense/server-alive.sh 91fabb8e80db
     stop.sh: components/stores/typesense/stop.sh ea6db8e56ef8
   kind: ConfigMap
   metadata:

@@ -159,7 +159,11 @@ test("a node that was away during a revocation fails its liveness probe, and ref
   expect(await nodes.liveness(61)).toEqual({ code: 0, output: "" });
 
   await kill(stale);
-  await nodes.start(63, cluster);
+  const restarted = await nodes.start(63, cluster);
   expect(await accepts(63)).toBe(false);
   expect(await nodes.liveness(63)).toEqual({ code: 0, output: "" });
+
+  // If the node hangs with its ports open, the probe must end by itself.
+  restarted.kill("SIGSTOP");
+  expect(await nodes.liveness(63)).toMatchObject({ code: 124 });
 }, 300_000);

@@ -23,9 +23,6 @@ Deployment nx-broker/nx-kafka-exporter:
         name: nx-tls-ca
       name: tls
 Job nx-broker/nx-kafka-acls:
-  spec.template.metadata.annotations.checksum/program:
-    staging-offered: f6796985fd7d6b236b96183270dc7c79eea9607f4d7eb885911325709ca7c37c
-    other: 95324f3b6989fc1b868bd4ba767e81e2f936249c7bd0a32f8f9c0f5f0f136de3
   spec.template.spec.containers[acls].env[BOOTSTRAP].value:
     staging-offered: nx-kafka-0.nx-kafka-headless.nx-broker.svc.cluster.local:29092,nx-kafka-1.nx-kafka-headless.nx-broker.svc.cluster.local:29092,nx-kafka-2.nx-kafka-headless.nx-broker.svc.cluster.local:29092
     other: nx-kafka-0.nx-kafka-headless.nx-broker.svc.cluster.local:29094,nx-kafka-1.nx-kafka-headless.nx-broker.svc.cluster.local:29094,nx-kafka-2.nx-kafka-headless.nx-broker.svc.cluster.local:29094

@@ -8,7 +8,7 @@
 //   topics                   prints the partitions and replicas of every topic
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Admin, Consumer, FetchIsolationLevels, stringDeserializers } from "@platformatic/kafka";
+import { Admin, Consumer, FetchIsolationLevels, ListOffsetTimestamps, stringDeserializers } from "@platformatic/kafka";
 import pg from "pg";
 import { fetchTypesense, platformaticOptions, postgresqlOptions } from "./store-options.ts";
 
@@ -110,10 +110,10 @@ async function follow(topic, take = () => undefined) {
   // next offset of each partition
   let next;
   for (;;) {
-    const consumer = new Consumer({ ...kafka, groupId: randomUUID(), deserializers: stringDeserializers });
+    const consumer = new Consumer({ ...kafka, groupId: `nx.${randomUUID()}`, deserializers: stringDeserializers });
     try {
-      const ends = await consumer.listOffsets({ topics: [topic] });
-      next ??= ends.get(topic).map(() => 0n);
+      const starts = await consumer.listOffsets({ topics: [topic], timestamp: ListOffsetTimestamps.EARLIEST });
+      next ??= starts.get(topic);
       const offsets = next.map((offset, partition) => ({ topic, partition, offset }));
       // docs/events.md, "Transactions", says why this version of the library must read uncommitted messages.
       const isolationLevel = FetchIsolationLevels.READ_UNCOMMITTED;

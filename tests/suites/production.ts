@@ -290,7 +290,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-strimzi",
-    minutes: 80,
+    minutes: 75,
     stack: "local-production",
     nodes: 3,
     startsEmpty: true,

@@ -32,13 +32,16 @@ const events = "nx_seller_core.public.acknowledged";
 const failures: number[] = [];
 const patience = { timeout: 300, interval: 3 };
 
-/** Each row of the writers also changes or deletes a customer, so that a copy depends on the order of the events. */
+/**
+ * Each row of the writers also changes or deletes a customer, so that a copy depends on the order of the events. A customer changes for
+ * only three seconds, or later events would repair a wrong copy.
+ */
 const customers = `set role nx_seller_operator;
   create table sale.customers (id int primary key, note text);
   create function sale.change_customer() returns trigger language plpgsql as $$
   begin
-    insert into sale.customers values (new.id % 97, new.id) on conflict (id) do update set note = excluded.note;
-    delete from sale.customers where id = new.id % 89 and new.id % 5 = 0;
+    insert into sale.customers values (new.id / 3000, new.id) on conflict (id) do update set note = excluded.note;
+    delete from sale.customers where id = new.id / 3000 - 1 and id % 4 = 0;
     return null;
   end $$;
   create trigger change_customer after insert on public.acknowledged for each row execute function sale.change_customer()`;

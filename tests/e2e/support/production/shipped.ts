@@ -32,7 +32,7 @@ function ownSettings(stack: string): Setting[] {
   });
 }
 
-/** What a suite declares for its applications stays, such as topics and clients. */
+/** What a suite declares for its applications stays, such as topics, clients and the connections that they need. */
 export async function chooseShippedProduction(): Promise<void> {
   await chooseStrimzi();
   changeConfiguration((config) => {

@@ -132,7 +132,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-typesense",
-    minutes: 19,
     stack: "local-production",
     files: production("typesense-backup", "typesense", "typesense-nodes"),
     covers: ["components/stores/typesense", "tools/launcher/restore"],

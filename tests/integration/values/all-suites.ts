@@ -1,6 +1,9 @@
-/** The values in change events, with the real connector. The tests of a version share one worker and one database. */
+/**
+ * The values in change events, with the real connector. The tests of a version share one worker and one database. Each version has a file,
+ * because jest starts small files last, and a single one would then run alone for ten minutes.
+ */
 import { afterAll, afterEach, beforeAll, describe } from "@jest/globals";
-import { debezium, specifiedDebezium } from "../../../tools/local/images/debezium.ts";
+import type { Image } from "../../../tools/local/images/image.ts";
 import { Capture } from "./capture.ts";
 import { testCaches } from "./suites/caches.ts";
 import { testExclusions } from "./suites/exclusions.ts";
@@ -13,10 +16,7 @@ import { testObstacles } from "./suites/obstacles.ts";
 import { testRaces } from "./suites/races.ts";
 import { testTypes } from "./suites/types.ts";
 
-describe.each([
-  ["3.0", specifiedDebezium, 26200],
-  ["3.8", debezium, 26220],
-])("Debezium %s", (_, image, port) => {
+export function testConnector(image: Image, port: number): void {
   const capture = new Capture(image, port);
   beforeAll(() => capture.start(), 900_000);
   afterEach(() => capture.clear());
@@ -42,4 +42,4 @@ describe.each([
     describe("races:", () => testRaces(capture));
     describe("interruptions:", () => testInterruptions(capture));
   });
-});
+}

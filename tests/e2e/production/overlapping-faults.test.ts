@@ -1,6 +1,6 @@
 /**
  * An application writes to every store and migrates, while the faults of a seeded schedule overlap. Afterwards the layer must heal
- * without a person, and the data itself is compared. CONTRIBUTING.md describes the variables that choose seeds, a schedule or a release.
+ * without a person, and the data itself is compared. CONTRIBUTING.md describes the variables that choose seeds or a schedule.
  */
 import { eventually } from "../../support/eventually.ts";
 import { carryOut, patience, type Performed } from "../support/faults/faults.ts";

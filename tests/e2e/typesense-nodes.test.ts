@@ -1,4 +1,5 @@
 import { succeed } from "../support/command.ts";
+import { eventually } from "../support/eventually.ts";
 import { list, type Named, type Pod, tryExec } from "./support/kubernetes.ts";
 import { recipe } from "./support/recipe.ts";
 import { configure, pulumi, tryPulumi, unset } from "./support/stack.ts";
@@ -30,5 +31,12 @@ test("nodes accept peering connections from each other only, not from other pods
   };
   expect(await reaches(node(0), 8107, "peers")).toBe(true);
   const name = other?.metadata.name ?? "";
-  expect([await reaches({ namespace, name }, 8108), await reaches({ namespace, name }, 8107)]).toEqual([true, false]);
+  const fromOther = async () => [await reaches({ namespace, name }, 8108), await reaches({ namespace, name }, 8107)];
+  expect(await fromOther()).toEqual([false, false]);
+
+  // The specification opens the API to the whole namespace, but not the peering port.
+  await configure("cluster.clientPorts", "specified");
+  await pulumi("up", "--yes", "--skip-preview");
+  await eventually(async () => expect(await fromOther()).toEqual([true, false]));
+  expect(await reaches(node(0), 8107, "peers")).toBe(true);
 });

@@ -4,8 +4,8 @@ import { eventually } from "../support/eventually.ts";
 import { launch, tryLaunch } from "./support/launcher.ts";
 import { configureWriters, Writers } from "./support/nodes/writers.ts";
 import { primary, sql } from "./support/postgresql.ts";
-import { deployRelease, keepBehaviour } from "./support/release.ts";
-import { configure, planned } from "./support/stack.ts";
+import { deployRelease } from "./support/release.ts";
+import { configure, planned, unset } from "./support/stack.ts";
 import { killedUp, publishedCa, up, upCommand } from "./support/tls/checks.ts";
 
 const writers = new Writers((statements) => sql(primary, statements));
@@ -14,9 +14,12 @@ let ca: string;
 
 beforeAll(async () => {
   await configureWriters();
+  // The release requires TLS only with these ports, and does not know `cluster.disposable`.
+  await configure("cluster.clientPorts", "authenticated");
+  await unset("cluster.disposable");
   await configure("tls.mode", "required");
   await deployRelease("6c663992");
-  await keepBehaviour();
+  await configure("cluster.disposable", "true");
   await writers.start();
   ca = await publishedCa();
 });

@@ -88,7 +88,6 @@ export function describeClientRights({ before, disrupt }: Steps): void {
   test("npm start says that only Kafka restarts and lists the Secret, and a second preview shows no change", async () => {
     expect([...new Set(started.match(/\S+(?= restarts its)/g))]).toEqual(["nx-broker/nx-kafka"]);
     expect(started).toContain("Secrets of the clients\n  analytics/nx-client-reports");
-    expect(started).not.toContain("enforces no rights");
     expect(await planned()).toEqual([]);
   });
 

@@ -5,7 +5,7 @@ import { tryLaunch } from "../support/launcher.ts";
 import { letVolumesMove } from "../support/nodes/nodes.ts";
 import { allReady, redundant, sharingNodes, workloadPods } from "../support/nodes/placement.ts";
 import { configureWriters, Writers } from "../support/nodes/writers.ts";
-import { deployRelease, keepBehaviour } from "../support/release.ts";
+import { deployRelease } from "../support/release.ts";
 import { planned, pulumi, unset } from "../support/stack.ts";
 
 const up = ["up", "--yes", "--skip-preview", "--suppress-outputs"];
@@ -29,7 +29,6 @@ beforeAll(async () => {
   for (const setting of ["postgresql.backup.drill", "postgresql.parameters"]) await unset(setting);
   await kubectl(["cordon", "worker-3"]);
   await Promise.all([deployRelease("40dec98", { hasOperators: true }), uncordonLate()]);
-  await keepBehaviour();
   await writers.start();
   await allReady();
   expect(await sharingNodes()).toContainEqual(expect.stringContaining("nx-kafka"));

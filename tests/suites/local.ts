@@ -167,7 +167,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-nodes",
-    minutes: 5,
     stack: "local",
     nodes: 3,
     startsEmpty: true,

@@ -93,7 +93,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-volumes",
-    minutes: 17,
     stack: "local",
     files: ["lost-volumes", "storage", "power-loss", "redis-replicas", "typesense-nodes"],
     covers: [

@@ -136,7 +136,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-versions",
-    minutes: 13,
     stack: "local",
     startsEmpty: true,
     files: ["newest-images"],

@@ -36,7 +36,11 @@ beforeAll(async () => {
 
 describe.each(["off", "required"])("with tls.mode %s", (mode) => {
   const services = [new Service(1), new Service(2)];
-  const allWork = () => Promise.all(services.map((service) => service.works()));
+  // A fan-out needs both pods, so a failure shows what each of them says.
+  async function allWork(): Promise<void> {
+    const results = await Promise.allSettled(services.map((service) => service.works()));
+    expect(results.flatMap((result) => (result.status === "rejected" ? [String(result.reason)] : []))).toEqual([]);
+  }
 
   beforeAll(async () => {
     await configure("tls.mode", mode);

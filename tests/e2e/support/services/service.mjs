@@ -65,14 +65,15 @@ application.init();
 await application.start();
 const receipts = application.get({ key: "repositories.Receipts" });
 
-function redis(use, redisOptions) {
+function redis(use, more) {
   const retries = { maxRedirections: 100, retryDelayOnFailover: 300, retryDelayOnClusterDown: 300 };
-  const [addresses, clusterOptions] = redisArguments({ ...retries, redisOptions }, use);
+  const timeouts = { connectTimeout: 3000, socketTimeout: 12_000 };
+  const [addresses, clusterOptions] = redisArguments({ ...retries, redisOptions: { ...timeouts, ...more } }, use);
   const nodes = addresses.map((address) => address.split(":")).map(([host, port]) => ({ host, port }));
   return new RedisClusterHelper({ name: use, nodes, clusterOptions });
 }
 const cache = redis("CACHE", { commandTimeout: 30_000 });
-const [publisher, subscriber] = [redis("WEBSOCKET"), redis("WEBSOCKET")];
+const [publisher, subscriber] = [redis("WEBSOCKET", { commandTimeout: 30_000 }), redis("WEBSOCKET")];
 subscriber.getClient().on("message", (_, payload) => print("fan-out", JSON.parse(payload).id));
 subscriber.subscribe({ topic: "receipts" });
 // The helper has no prefix, so the name has the braces.

@@ -157,7 +157,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-clocks",
-    minutes: 18,
     stack: "local",
     startsEmpty: true,
     files: ["tls-renewal", "tls-required"],

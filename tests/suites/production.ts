@@ -276,7 +276,8 @@ export const productionSuites: readonly Suite[] = [
     stack: "local-production",
     nodes: 3,
     settings: forWriters,
-    files: production("paused-api-server", "cut-off-node"),
+    // `status` fails until the writers of the first file have created the view of their search collection.
+    files: production("cut-off-node", "paused-api-server"),
     covers: ["components/stores/postgresql/cloudnative-pg", "components/stores/debezium"],
   },
   {

@@ -221,7 +221,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-successor",
-    minutes: 20,
     stack: "local-production",
     nodes: 3,
     files: production("lost-successor"),

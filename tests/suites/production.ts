@@ -271,7 +271,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-isolation",
-    minutes: 16,
     stack: "local-production",
     nodes: 3,
     settings: forWriters,

@@ -262,7 +262,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-elastic",
-    minutes: 22,
     stack: "local-production",
     nodes: 5,
     startsEmpty: true,

@@ -72,7 +72,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-drill",
-    minutes: 32,
     stack: "local-production",
     settings: fewOtherPods,
     files: production("damaged-archive"),

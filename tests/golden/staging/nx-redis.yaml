@@ -8,7 +8,7 @@ ConfigMap nx-broker/nx-redis:
     cluster-init.sh: components/stores/redis/job/cluster-init.sh 4efb1e56d254
     cluster.sh: components/stores/redis/plan/cluster.sh 11e6d306b7f5
     common.sh: components/stores/redis/common.sh 5c903f620015
-    configure.sh: components/stores/redis/admin/configure.sh 7a613721432c
+    configure.sh: components/stores/redis/admin/configure.sh b00bebadd94a
     connections.sh: components/stores/redis/admin/connections.sh a9ba90b417ba
     disconnect.sh: components/stores/redis/admin/disconnect.sh 33cd74d901bb
     evictable.lua: components/stores/redis/admin/evictable.lua 74058cc97ef7

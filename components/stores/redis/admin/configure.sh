@@ -2,4 +2,5 @@
 # configure.sh NAME VALUE: changes a setting of this node until it restarts.
 set -eu
 . "${0%/*}/node.sh"
-myself -e config set "$@" >&2
+# The caller limits the time, and then names the pod. The five seconds of `myself` are too few on a busy node.
+exec_client "" "$password" -e config set "$@" >&2

@@ -176,7 +176,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-tls",
-    minutes: 30,
     stack: "local-production",
     startsEmpty: true,
     files: production("tls-steps"),

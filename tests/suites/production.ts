@@ -118,7 +118,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-redis",
-    minutes: 37,
     stack: "local-production",
     files: [...production("redis-backup", "redis", "silent-loss"), "round-trip"],
     covers: [

@@ -91,7 +91,7 @@ interface Stages {
 
 /** Stage 1: what must exist before a store's pod starts, and the tests of the network and of changed parameters. */
 function declareFoundation(args: DataLayerArgs, api: ClusterApi, after: After) {
-  const { settings, manifests, observed = {} } = args;
+  const { settings, manifests, observed = {}, hasStores = false } = args;
   const reconciled = storesToReconcile(settings, args.reconcilers);
   const namespaces = new Namespaces("namespaces", settings, after());
   const tls = certificates({ ...args.tls, settings, api }, after(namespaces));
@@ -101,7 +101,7 @@ function declareFoundation(args: DataLayerArgs, api: ClusterApi, after: After) {
   const base = [namespaces, ...network.policies, ...podAccounts(settings.pods, after(namespaces))];
   const operators = new Operators("operators", { ...context, manifests }, after(...base));
   const tests = [
-    new EnforcementGate("network-test", context, after(...base)),
+    new EnforcementGate("network-test", { ...context, hasStores }, after(...base)),
     ...serverTrials(context, after(...base)),
   ];
   const afterFoundation = after(...base, ...(tls ? [tls] : []), ...tests, ...markRotation(settings, after(namespaces)));

@@ -47,6 +47,8 @@ export interface DataLayerArgs {
   readonly found: LiveLayer;
   /** The objects of a layer that runs. @default none is repaired */
   readonly observed?: ObservedObjects;
+  /** Whether the cluster has stores already, also those of a release that left no mark of its owner. @default false */
+  readonly hasStores?: boolean;
   /** The stores whose reconciler runs already. @default none */
   readonly reconcilers?: readonly ReconciledStore[];
   /** The clients whose Secret exists already. @default none */
@@ -133,6 +135,7 @@ async function prepared(given: Settings, kubeconfig?: string): Promise<DataLayer
     postgresqlPrimary,
     found,
     observed,
+    hasStores: Boolean(objects["StatefulSet"]?.length),
     reconcilers,
     publishedClients: await findPublished(found, settings.clients),
     placement,

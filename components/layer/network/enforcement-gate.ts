@@ -96,10 +96,10 @@ async function testEnforcement(context: StoreContext): Promise<void> {
 
 /** Is created when the test has found no proof. A layer that already runs is not tested here, but by `status`. */
 export class EnforcementGate extends pulumi.ComponentResource {
-  constructor(name: string, context: StoreContext, opts: pulumi.ComponentResourceOptions) {
+  constructor(name: string, context: StoreContext & { hasStores: boolean }, opts: pulumi.ComponentResourceOptions) {
     super("bana:data:EnforcementGate", name, {}, opts);
     const { acceptUnenforcedPolicies, takeOver } = context.settings.cluster;
-    const isNew = takeOver === undefined && !context.observed["StatefulSet"]?.length;
+    const isNew = takeOver === undefined && !context.hasStores;
     const test = new pulumi.ResourceHook("test-network-policies", async () => {
       if (isNew && !acceptUnenforcedPolicies) await testEnforcement(context);
     });

@@ -112,7 +112,9 @@ culprit() {
       printf '%s ' 'Debezium takes a unique index on an expression as the key of the table below. Add a primary key, or drop that index.'
       ;;
     *RecordTooLargeException*)
-      sed -n 's/.*failed to send record to \([A-Za-z0-9._-]*\):.*/'"$too_large/p" "$problems" 2>/dev/null | tail -n 1
+      # The first one is the cause. With fencing, the other events of its transaction then fail with the same exception.
+      sed -n '/failed to send record to /{ N; s/.* record to \([A-Za-z0-9._-]*\):.*RecordTooLargeException.*/'"$too_large/p; }" \
+        "$problems" 2>/dev/null | head -n 1
       ;;
   esac
 }

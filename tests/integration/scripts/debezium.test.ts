@@ -109,6 +109,19 @@ describe("the worker", () => {
     );
   });
 
+  test("names the topic of the event that is too large, not those of the events that failed before or with it", async () => {
+    await run("ready.sh");
+    const unsent = (topic: string, exception: string) =>
+      `2026-01-01 00:00:01,000 ERROR Task{id=0} failed to send record to ${topic}: \n` +
+      `org.apache.kafka.common.errors.${exception}Exception: text\n`;
+    writeFileSync(
+      path.join(folder, "problems.log"),
+      unsent("earlier", "Timeout") + unsent("shop.large", "RecordTooLarge") + unsent("heartbeat", "RecordTooLarge"),
+    );
+    worker.answer(status, failed);
+    expect((await run("check.sh")).output).toContain("failed: an event for the topic shop.large is too large: see");
+  });
+
   test.each<[string, readonly [number, string], string]>([
     ["failed", failed, tooLarge],
     [

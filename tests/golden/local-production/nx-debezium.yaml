@@ -325,8 +325,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: c2df5a89950fc62fd9bbbf8a816f5acbdc4f7f7793a033a55284561e45518174
-    other: a6d96f769380057363d008431e076ea8e2cf88af84be28f34e878b0873c99d3b
+    production: e3dc3178172e1e0ebb7162cb50daf9cdae2048de3403ec90c137afcc1b4831df
+    other: f0a884104546775f47876839d304c6ed3b83bca8db837d774babc14a2eaa431a
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m

@@ -336,8 +336,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production-clients: c2df5a89950fc62fd9bbbf8a816f5acbdc4f7f7793a033a55284561e45518174
-    other: 31eca8786dff0e49db574935a294089bbed70cc75b40893a50cee631f2b89b6b
+    production-clients: e3dc3178172e1e0ebb7162cb50daf9cdae2048de3403ec90c137afcc1b4831df
+    other: 4439cf5edada8f3b3ff86047350e6a5ea74bf829e3c941c197631d39d3bd6b51
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

@@ -211,8 +211,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: 408d59154b53843bcf31900a0a8fb64f6d051395ea9096bd36c1a67c3c1703a6
-    other: c2df5a89950fc62fd9bbbf8a816f5acbdc4f7f7793a033a55284561e45518174
+    staging: fb9245e5315ab449950238c23d9ced6ab0da03e168fa4c49734f5074837fcf4f
+    other: e3dc3178172e1e0ebb7162cb50daf9cdae2048de3403ec90c137afcc1b4831df
   spec.template.spec.tolerations[0].tolerationSeconds:
     other: 10
   spec.template.spec.tolerations[1].tolerationSeconds:

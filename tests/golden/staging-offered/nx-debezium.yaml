@@ -336,8 +336,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    staging: 408d59154b53843bcf31900a0a8fb64f6d051395ea9096bd36c1a67c3c1703a6
-    other: 0c4739f459df6e1231939a9385d444b0f369e1595e3a9f69509950f6b939c34e
+    staging: fb9245e5315ab449950238c23d9ced6ab0da03e168fa4c49734f5074837fcf4f
+    other: 15fa9c72a190b39019388441c9f36aea6050f32abd3dcc43b2250b7c3b8d79ca
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

@@ -1,4 +1,4 @@
-/** `npm test`: the end-to-end suites in turn, and beside the first the tiers that need no cluster. */
+/** `npm test`: the end-to-end suites and the integration tests in turn, and beside the first suite the tiers without servers. */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -123,16 +123,11 @@ async function main(args: readonly string[]): Promise<number> {
     return fromRecord.command === "release" ? runReleaseGate(runner) : runStale(runner, fromRecord.minutes);
   }
   const chosen = (...tiers: readonly LocalTier[]) => tiers.filter((tier) => choice.tiers.includes(tier)).map(tierPart);
-  // Tests with servers wait for much of their time, so those that only compute run beside them.
-  const lanes = [
-    onClusters.slice(0, 1),
-    chosen("integration"),
-    chosen("lint", "linters"),
-    chosen("unit-quick", "unit-slow"),
-  ];
+  // A suite waits for much of its time, so the tiers that only compute run beside it.
+  const lanes = [onClusters.slice(0, 1), chosen("lint", "linters"), chosen("unit-quick", "unit-slow")];
   await Promise.all(lanes.map((parts) => results.runInTurn(parts)));
-  // Further suites wait: on two cores, a starting production layer starves other tests until they time out.
-  await results.runInTurn(onClusters.slice(1));
+  // The others have deadlines, and on two cores a starting layer starves them until they time out.
+  await results.runInTurn([...chosen("integration"), ...onClusters.slice(1)]);
   return results.summarize(positionals.length === 0 ? omitted : []);
 }
 

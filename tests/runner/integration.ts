@@ -1,6 +1,7 @@
 /** Tier `integration`: scripts and clients against real servers on this machine, without a cluster. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, symlinkSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { delimiter, join } from "node:path";
 import { cached } from "../../tools/local/artifacts/cache.ts";
 import { unpack } from "../../tools/local/artifacts/debian.ts";
@@ -20,13 +21,15 @@ export function integrationSteps(checkout: string, cacheDir: string): readonly S
   const problems = serverProblems();
   // As the namespace's first process, the shell reaps the children of killed servers.
   const wrapper = [...inPidNamespace, "/bin/sh", "-c", '"$@"; exit', "init"];
-  // These tests have deadlines, so they must not give way to a starting cluster as the unit tests do.
   const jest = { cwd: checkout, config: "tests/jest.config.mjs", wrapper };
+  // These tests wait for servers for much of their time, so more of them run at once than there are cores.
+  const pace = [`--maxWorkers=${availableParallelism() + 2}`, "--testSequencer=./tests/longest-first.mjs"];
   return [
     {
       name: "integration tests",
       problems,
-      run: (log) => runJest({ ...jest, log, args: ["tests/integration/", `--testPathIgnorePatterns=${onAlpine}`] }),
+      run: (log) =>
+        runJest({ ...jest, log, args: [...pace, "tests/integration/", `--testPathIgnorePatterns=${onAlpine}`] }),
     },
     {
       name: "integration tests under BusyBox",
@@ -35,7 +38,7 @@ export function integrationSteps(checkout: string, cacheDir: string): readonly S
         // Built first: the builds need the machine's own tools, which BusyBox would hide from the tests.
         await Promise.all([redisPrograms(), rcloneFolder(), s3Server()]);
         const path = (await applets(cacheDir, log)) + delimiter + (process.env["PATH"] ?? "");
-        return runJest({ ...jest, log, args: [onAlpine], wrapper: [...wrapper, "env", `PATH=${path}`] });
+        return runJest({ ...jest, log, args: [...pace, onAlpine], wrapper: [...wrapper, "env", `PATH=${path}`] });
       },
     },
   ];

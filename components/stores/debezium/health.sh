@@ -17,6 +17,8 @@ progress=$STATE/progress
 restarts=$STATE/restarts
 # This log has the errors since the last progress. After some errors, Debezium restarts itself while the task's state stays RUNNING.
 problems=$LOGS/problems.log
+# This line of that log stands for a restart of the failed task.
+attempt='Next attempt'
 # After this many seconds without progress, the connector counts as stalled.
 patience=60
 
@@ -112,9 +114,10 @@ culprit() {
       printf '%s ' 'Debezium takes a unique index on an expression as the key of the table below. Add a primary key, or drop that index.'
       ;;
     *RecordTooLargeException*)
-      # The first one is the cause. With fencing, the other events of its transaction then fail with the same exception.
-      sed -n '/failed to send record to /{ N; s/.* record to \([A-Za-z0-9._-]*\):.*RecordTooLargeException.*/'"$too_large/p; }" \
-        "$problems" 2>/dev/null | head -n 1
+      # The first one of the last attempt is the cause. With fencing, the other events of its transaction fail with the same exception.
+      echo "$attempt" | cat - "$problems" 2>/dev/null | sed -n -e "/^$attempt\$/p" \
+        -e '/failed to send record to /{ N; s/.* record to \([A-Za-z0-9._-]*\):.*RecordTooLargeException.*/'"$too_large/p; }" |
+        grep -A 1 -x "$attempt" | grep '^an event' | tail -n 1
       ;;
   esac
 }

@@ -325,8 +325,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: e3dc3178172e1e0ebb7162cb50daf9cdae2048de3403ec90c137afcc1b4831df
-    other: f0a884104546775f47876839d304c6ed3b83bca8db837d774babc14a2eaa431a
+    production: 9f75f8478f4feb1ee8e3aee7d0523c144f7557fb1c6c5b70880bea92deb93c89
+    other: 1473b4ef99f41b371ffbb13350bc6df5083383ed8f366d6f2b28d3277782e1cf
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m

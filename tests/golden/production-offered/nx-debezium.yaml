@@ -336,8 +336,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production-clients: e3dc3178172e1e0ebb7162cb50daf9cdae2048de3403ec90c137afcc1b4831df
-    other: 4439cf5edada8f3b3ff86047350e6a5ea74bf829e3c941c197631d39d3bd6b51
+    production-clients: 9f75f8478f4feb1ee8e3aee7d0523c144f7557fb1c6c5b70880bea92deb93c89
+    other: 5d6a3466bc121be2f54d4cf512dc97be24020ac2616f71c959e17183a96f2e5c
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

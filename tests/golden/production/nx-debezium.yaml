@@ -211,8 +211,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: fb9245e5315ab449950238c23d9ced6ab0da03e168fa4c49734f5074837fcf4f
-    other: e3dc3178172e1e0ebb7162cb50daf9cdae2048de3403ec90c137afcc1b4831df
+    staging: c22252dc1d30ed39af9b99a288d69a4279bec803f36dbefff6f5fe2686025699
+    other: 9f75f8478f4feb1ee8e3aee7d0523c144f7557fb1c6c5b70880bea92deb93c89
   spec.template.spec.tolerations[0].tolerationSeconds:
     other: 10
   spec.template.spec.tolerations[1].tolerationSeconds:

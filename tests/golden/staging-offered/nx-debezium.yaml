@@ -336,8 +336,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    staging: fb9245e5315ab449950238c23d9ced6ab0da03e168fa4c49734f5074837fcf4f
-    other: 15fa9c72a190b39019388441c9f36aea6050f32abd3dcc43b2250b7c3b8d79ca
+    staging: c22252dc1d30ed39af9b99a288d69a4279bec803f36dbefff6f5fe2686025699
+    other: ff13c20796eeacb80c88182b628c5475e6838d91526e56824f57e5a76d92d007
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

@@ -219,12 +219,12 @@ ConfigMap nx-search/nx-debezium:
         "transaction.boundary.interval.ms": "250",
         "poll.interval.ms": "50"
       }
-    health.sh: components/stores/debezium/health.sh c916d8a4437b
+    health.sh: components/stores/debezium/health.sh d3fe53074fb1
     log4j.properties: components/stores/debezium/log4j.properties f76ca60e4c6f
     probe.sh: components/stores/debezium/probe.sh 5940dfd0aecf
     ready.sh: components/stores/debezium/ready.sh 32c4f20cce50
     register.sh: components/stores/debezium/register.sh ea3d3ce1bd0e
-    restart-failed.sh: components/stores/debezium/restart-failed.sh 2ffe26c48b26
+    restart-failed.sh: components/stores/debezium/restart-failed.sh 50cdfed565db
     start.sh: components/stores/debezium/start.sh 6053574fdd84
   kind: ConfigMap
   metadata:
@@ -263,7 +263,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: fb9245e5315ab449950238c23d9ced6ab0da03e168fa4c49734f5074837fcf4f
+          checksum/files: c22252dc1d30ed39af9b99a288d69a4279bec803f36dbefff6f5fe2686025699
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi

@@ -120,6 +120,15 @@ describe("the worker", () => {
     );
     worker.answer(status, failed);
     expect((await run("check.sh")).output).toContain("failed: an event for the topic shop.large is too large: see");
+
+    // The user has raised that topic's limit, and the restarted task fails at the next table.
+    await run("probe.sh");
+    expect(worker.times(restart)).toBe(1);
+    appendFileSync(
+      path.join(folder, "problems.log"),
+      unsent("shop.next", "RecordTooLarge") + unsent("heartbeat", "RecordTooLarge"),
+    );
+    expect((await run("check.sh")).output).toContain("failed: an event for the topic shop.next is too large: see");
   });
 
   test.each<[string, readonly [number, string], string]>([

@@ -141,17 +141,19 @@ export const productionSuites: readonly Suite[] = [
     covers: ["components/stores/search", "components/layer/monitoring", "tools/local/monitoring", "docs/on-call.md"],
   },
   {
-    name: "production-freshness",
+    name: "production-release",
+    minutes: 18,
     stack: "local-production",
     startsEmpty: true,
-    files: production("last-release", "stalled-flow"),
-    covers: [
-      "components/stores/debezium",
-      "components/stores/search",
-      "components/layer/monitoring",
-      "components/settings/images.ts",
-      "docs/upgrade.md",
-    ],
+    files: production("last-release"),
+    covers: ["components/stores/debezium", "components/settings/images.ts", "docs/upgrade.md"],
+  },
+  {
+    name: "production-freshness",
+    stack: "local-production",
+    settings: forWriters,
+    files: production("stalled-flow"),
+    covers: ["components/stores/debezium", "components/stores/search", "components/layer/monitoring"],
   },
   {
     name: "production-settings",

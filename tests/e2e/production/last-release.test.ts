@@ -145,6 +145,4 @@ test("the base backup of the last release is recovered, with every row that was 
   await pulumi(...setAll({ [`${recovery}.from`]: "nx-postgresql", [`${recovery}.latest`]: true }));
   await pulumi("up", "--yes", "--skip-preview");
   expect(await sqlIn(await primaryOf("nx-postgresql-b"), rows)).toBe(written);
-  // The update of the next file then frees the room that this cluster takes.
-  await configure("postgresql.retired.nx-postgresql-b", "stopped");
 });

@@ -2,7 +2,7 @@
 import { eventually } from "../../support/eventually.ts";
 import { kubectl } from "../support/kubernetes.ts";
 import { launch, tryLaunch } from "../support/launcher.ts";
-import { configureWriters, Writers } from "../support/nodes/writers.ts";
+import { Writers } from "../support/nodes/writers.ts";
 import { freeze } from "../support/processes.ts";
 import { primaryPod, sql } from "../support/production/cluster.ts";
 import { buildMinutes, series, startMonitoring } from "../support/prometheus.ts";
@@ -105,7 +105,6 @@ const stalls: readonly Stall[] = [
 ];
 
 beforeAll(async () => {
-  await configureWriters();
   await startMonitoring();
   await writers.start();
   const fresh = "cnpg_bana_capture_age_seconds < 30 and on () bana_search_heartbeat_age_seconds < 30";

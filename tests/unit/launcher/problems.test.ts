@@ -6,6 +6,7 @@ import { stripVTControlCharacters } from "node:util";
 import { isProblemCode, levels, problemKinds } from "../../../components/contract/problems/index.ts";
 import { quotedIfAmbiguous } from "../../../components/contract/problems/quotation.ts";
 import { alertNames } from "../../../components/settings/alert-names.ts";
+import { askWorker } from "../../../tools/launcher/commands/search.ts";
 import { detailsOf, partsOf, problemFrom } from "../../../tools/launcher/status/messages.ts";
 import { firingAlerts } from "../../../tools/launcher/status/prometheus.ts";
 import { exitCodeOf, failure, notice, warning, type Problem } from "../../../tools/launcher/status/report.ts";
@@ -197,4 +198,12 @@ test.each([
 ])("search fails exactly when its worker says so: %j, %s", (text, isWell, expected) => {
   const { problems } = searchReport({ text, isWell }, adapt);
   expect(problems.map(({ severity, details }) => `${severity} ${details[0] as string}`)).toEqual(expected);
+});
+
+test("a search worker that is too slow is reported with the time limit", async () => {
+  const killedKubectl = { program: "sh", cluster: ["-c", "kill -KILL $$"], env: process.env };
+  expect(await askWorker(killedKubectl)).toEqual({
+    text: "failing    no worker answers: the time limit of 30 s has passed",
+    isWell: false,
+  });
 });

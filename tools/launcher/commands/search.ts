@@ -48,6 +48,8 @@ export async function searchCommand(target: Target, args: readonly string[]): Pr
   return isWell ? 0 : 1;
 }
 
+const TIMEOUT_MS = 30_000;
+
 export async function askWorker(
   { program, cluster, env }: Kubectl,
   pod = anyWorker,
@@ -56,8 +58,9 @@ export async function askWorker(
   const { code, stdout, stderr } = await run({
     argv: [program, ...cluster, ...inWorker(pod, "status", ...options)],
     env,
-    timeoutMs: 30_000,
+    timeoutMs: TIMEOUT_MS,
   });
-  const text = stdout.trimEnd() || `failing    no worker answers: ${stderr.trim().split("\n")[0]}`;
+  const reason = stderr.trim().split("\n")[0] || `the time limit of ${TIMEOUT_MS / 1000} s has passed`;
+  const text = stdout.trimEnd() || `failing    no worker answers: ${reason}`;
   return { text, isWell: code === 0 };
 }

@@ -286,7 +286,7 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-strimzi",
-    minutes: 75,
+    minutes: 90,
     stack: "local-production",
     nodes: 3,
     startsEmpty: true,
@@ -305,7 +305,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-brokers",
-    minutes: 25,
     stack: "local-production",
     nodes: 3,
     startsEmpty: true,

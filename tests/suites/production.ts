@@ -230,8 +230,12 @@ export const productionSuites: readonly Suite[] = [
     minutes: 35,
     stack: "local-production",
     nodes: 3,
-    // The pod's request decides how fast the look-ups in the archive are on busy cores, so it is as large as in production.
-    settings: { ...forSteadyClients, "postgresql.primary.requests.cpu": "500m" },
+    // On busy cores, the requests of the pod and of its sidecar decide how fast the look-ups in the archive are.
+    settings: {
+      ...forSteadyClients,
+      "postgresql.primary.requests.cpu": "500m",
+      "postgresql.backup.resources.requests.cpu": "500m",
+    },
     files: production("planned-work", "pooler-pause"),
     covers: [
       "components/stores/postgresql/cloudnative-pg",

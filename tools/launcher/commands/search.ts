@@ -5,6 +5,7 @@ import type { Kubectl } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { commandsFor, type Target } from "../pulumi/target.ts";
 import type { SearchAnswer } from "../status/search-report.ts";
+import { TIMEOUT_MS } from "../status/store-checks.ts";
 import { passThrough } from "../terminal/pass-through.ts";
 import { print } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
@@ -47,8 +48,6 @@ export async function searchCommand(target: Target, args: readonly string[]): Pr
     print(commandsFor(target, line.startsWith(" ") ? `         ${line.trim()}` : `search   ${line}`));
   return isWell ? 0 : 1;
 }
-
-const TIMEOUT_MS = 30_000;
 
 export async function askWorker(
   { program, cluster, env }: Kubectl,

@@ -15,6 +15,6 @@ pause=$((count < 3 ? 10 << count : 60))
 echo "$((count + 1)) $((now + pause))" >"$restarts"
 # Record the reason in the container's log.
 report "$(disturbance)" >>"$CONTAINER_LOG" || true
-echo "$attempt" >>"$problems"
+echo "$attempt" >>"$problems" || true
 curl --silent --show-error --fail --max-time 5 --output /dev/null --request POST \
   "$WORKER/connectors/$CONNECTOR/restart?includeTasks=true&onlyFailed=true" 2>>"$CONTAINER_LOG" || true

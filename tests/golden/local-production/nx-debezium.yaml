@@ -325,8 +325,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production: 9f75f8478f4feb1ee8e3aee7d0523c144f7557fb1c6c5b70880bea92deb93c89
-    other: 1473b4ef99f41b371ffbb13350bc6df5083383ed8f366d6f2b28d3277782e1cf
+    production: 408819e81fcbffb73d4955967fdfdc2c1341bd5936c668d3a90f5a76a9f89712
+    other: 06d15bee0d118debf2a24c20dcb873d5ebf60830df6085ca34d66e5f4ab7f1e9
   spec.template.spec.containers[debezium].env[KAFKA_HEAP_OPTS].value:
     production: -Xms640m -Xmx640m
     other: -Xms608m -Xmx608m

@@ -336,8 +336,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    production-clients: 9f75f8478f4feb1ee8e3aee7d0523c144f7557fb1c6c5b70880bea92deb93c89
-    other: 5d6a3466bc121be2f54d4cf512dc97be24020ac2616f71c959e17183a96f2e5c
+    production-clients: 408819e81fcbffb73d4955967fdfdc2c1341bd5936c668d3a90f5a76a9f89712
+    other: 70262666ab3ab69de7a2135381ae8c048d26c4bb70b126f6f711c1d26a616ae9
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

@@ -211,8 +211,8 @@ Deployment nx-search/nx-debezium:
     staging: 1
     other: 2
   spec.template.metadata.annotations.checksum/files:
-    staging: c22252dc1d30ed39af9b99a288d69a4279bec803f36dbefff6f5fe2686025699
-    other: 9f75f8478f4feb1ee8e3aee7d0523c144f7557fb1c6c5b70880bea92deb93c89
+    staging: a9eecf5630be8f5f4b80114f87164fc449d070a94e4253b3696f8756709d8737
+    other: 408819e81fcbffb73d4955967fdfdc2c1341bd5936c668d3a90f5a76a9f89712
   spec.template.spec.tolerations[0].tolerationSeconds:
     other: 10
   spec.template.spec.tolerations[1].tolerationSeconds:

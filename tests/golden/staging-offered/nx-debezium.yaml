@@ -336,8 +336,8 @@ ConfigMap nx-search/nx-debezium:
       }
 Deployment nx-search/nx-debezium:
   spec.template.metadata.annotations.checksum/files:
-    staging: c22252dc1d30ed39af9b99a288d69a4279bec803f36dbefff6f5fe2686025699
-    other: ff13c20796eeacb80c88182b628c5475e6838d91526e56824f57e5a76d92d007
+    staging: a9eecf5630be8f5f4b80114f87164fc449d070a94e4253b3696f8756709d8737
+    other: 8ace43dafda6fb6c25d21c70e911ee71663521de9085a25275815faa7629362b
   spec.template.spec.containers[debezium].volumeMounts[tls]:
     other:
       mountPath: /tls

@@ -224,7 +224,7 @@ ConfigMap nx-search/nx-debezium:
     probe.sh: components/stores/debezium/probe.sh 5940dfd0aecf
     ready.sh: components/stores/debezium/ready.sh 32c4f20cce50
     register.sh: components/stores/debezium/register.sh ea3d3ce1bd0e
-    restart-failed.sh: components/stores/debezium/restart-failed.sh 50cdfed565db
+    restart-failed.sh: components/stores/debezium/restart-failed.sh 660890846696
     start.sh: components/stores/debezium/start.sh 6053574fdd84
   kind: ConfigMap
   metadata:
@@ -263,7 +263,7 @@ Deployment nx-search/nx-debezium:
       metadata:
         annotations:
           checksum/cdc-user: 7c0a1bc89bca02b9047b3f773c2a0a0dd27feebd4aa59f5f79b132d19ba35b12
-          checksum/files: c22252dc1d30ed39af9b99a288d69a4279bec803f36dbefff6f5fe2686025699
+          checksum/files: a9eecf5630be8f5f4b80114f87164fc449d070a94e4253b3696f8756709d8737
           checksum/kafka-user: d3c7be811e4203d10ed2499d1004ce5236bc5d07a1d55c9cbbd50febf32df203
         labels:
           app.kubernetes.io/managed-by: pulumi

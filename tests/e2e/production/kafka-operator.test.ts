@@ -1,6 +1,7 @@
 /** The stack `production` as it is shipped, with the real Strimzi on three nodes, while clients write. */
 import { mandatoryPolicies } from "../../../tools/launcher/pulumi/policy-pack.ts";
 import { runExamples } from "../../integration/develop/examples.ts";
+import { succeed } from "../../support/command.ts";
 import { eventually } from "../../support/eventually.ts";
 import { blocksOf } from "../../support/page.ts";
 import { ApplicationPod } from "../support/application-pod.ts";
@@ -18,8 +19,17 @@ import { chooseShippedProduction } from "../support/production/shipped.ts";
 import { kafkaServers, loggedVersion } from "../support/production/strimzi.ts";
 import { describeStrimziRunbook } from "../support/production/strimzi-runbook.ts";
 import { Applications } from "../support/rotated-applications.ts";
-import { configure, planned, pulumi } from "../support/stack.ts";
+import { configure, planned, pulumiCommand } from "../support/stack.ts";
 import { expectOnlyVerifiedTls, expectToolsToConnect } from "../support/tls/checks.ts";
+
+// This layer keeps both cores busy. Its first deployment alone takes about the 20 minutes that other tests allow a command.
+const updateSeconds = 1800;
+jest.setTimeout((updateSeconds + 600) * 1000);
+
+function up(flags: readonly string[] = ["--skip-preview"]): Promise<string> {
+  const { command, args, options } = pulumiCommand(["up", "--yes", "--suppress-outputs", ...flags]);
+  return succeed(command, args, { ...options, timeout: updateSeconds });
+}
 
 const writers = new Writers();
 const client = new ApplicationPod("reports", "client-rights.mjs", {
@@ -27,7 +37,6 @@ const client = new ApplicationPod("reports", "client-rights.mjs", {
   secret: "nx-client-reports",
 });
 const ask = async (...args: string[]): Promise<unknown> => JSON.parse(await client.run(args, { timeout: 120 }));
-const up = () => pulumi("up", "--yes", "--skip-preview", "--suppress-outputs");
 const events = "nx_seller_core.public.acknowledged";
 const failures: number[] = [];
 const patience = { timeout: 300, interval: 3 };
@@ -68,7 +77,7 @@ beforeAll(async () => {
   await chooseShippedProduction();
   await configure("clients.reports.kafka.read[0]", events);
   await configure("clients.reports.kafka.write[1]", "reports.");
-  await pulumi("up", "--yes", "--suppress-outputs", ...mandatoryPolicies);
+  await up(mandatoryPolicies);
   await Promise.all([writers.start(), client.start()]);
   await sql(customers);
 });

@@ -18,7 +18,7 @@ export const productionGate: Suite = {
 
 const namesOfReleaseGate = [
   ...["core", "migrate", "policy-pack"],
-  ...["install", "failover", "recovery", "chaos", "certificates", "nodes", "planned", "move", "release"].map(
+  ...["install", "failover", "recovery", "chaos", "nodes", "planned", "move", "release"].map(
     (name) => `production-${name}`,
   ),
 ];

@@ -142,7 +142,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-release",
-    minutes: 18,
     stack: "local-production",
     startsEmpty: true,
     files: production("last-release"),

@@ -299,8 +299,6 @@ export const productionSuites: readonly Suite[] = [
       ...forWriters,
       ...forGenerations,
       "postgresql.maxConnections": 150,
-      // Both cores are always busy here. With its default share, a worker needs more than the 30 s that `status` gives it.
-      "search.resources.requests.cpu": "200m",
     },
     needs: "BANA_STRIMZI",
     files: production("kafka-operator"),

@@ -113,7 +113,7 @@ Deployment nx-search/nx-search-worker (not in production-clients):
       metadata:
         annotations:
           checksum/api-key: 53c7d92e6d2bc7a198ddd6db2d29cc1c4d046a7d9e87551e3ed10cdbb8baed85
-          checksum/files: 0965958fa033d9171f88e66af74228f537f84cdb04b83f9f474d41f417a8e6c0
+          checksum/files: 859acfcdbdf0c8025318583986d5eadd861971f5e20f372b10f84a54cb3bb865
           checksum/kafka-user: 8f46b9135433df520a1a54be52926353352a444d33c7b8ebc03b51c538a9df45
           checksum/search-user: d4cc7afc6439d728f866fa534342bc51e21cb8510e0b0eb61d5aef7b9b9cae19
         labels:

@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    production-offered: 0965958fa033d9171f88e66af74228f537f84cdb04b83f9f474d41f417a8e6c0
-    other: 33d9e8b7eb809b141cdfcc7e0c1a2b88c81323fc34e7749f8c9075cf9be6ed29
+    production-offered: 859acfcdbdf0c8025318583986d5eadd861971f5e20f372b10f84a54cb3bb865
+    other: fe91b8ee3be93058d8bdf0b5be0f0f658b8cca86f898f29c93874ce6870ed450
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

@@ -113,7 +113,7 @@ Deployment nx-search/nx-search-worker (not in staging):
       metadata:
         annotations:
           checksum/api-key: 53c7d92e6d2bc7a198ddd6db2d29cc1c4d046a7d9e87551e3ed10cdbb8baed85
-          checksum/files: b6c0474c42b049051f9f1204b0ecfc1f8cbd64c0892ed16dd17fc21176060913
+          checksum/files: 62cdef06bddfae8047dca229a86483e59912f1c25f67e40ea2f7477051e2edb5
           checksum/kafka-user: 8f46b9135433df520a1a54be52926353352a444d33c7b8ebc03b51c538a9df45
           checksum/search-user: d4cc7afc6439d728f866fa534342bc51e21cb8510e0b0eb61d5aef7b9b9cae19
         labels:

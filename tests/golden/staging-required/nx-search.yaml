@@ -88,8 +88,8 @@ ConfigMap nx-search/nx-search-worker:
       }
 Deployment nx-search/nx-search-worker:
   spec.template.metadata.annotations.checksum/files:
-    staging-offered: b6c0474c42b049051f9f1204b0ecfc1f8cbd64c0892ed16dd17fc21176060913
-    other: 75e9419d5ec5ebc48b6ff09ca8b44ca154739119b86441337a2668e28b83071b
+    staging-offered: 62cdef06bddfae8047dca229a86483e59912f1c25f67e40ea2f7477051e2edb5
+    other: 651db79a68d7837910cb678cedfbf18bf34f02d03e5e56f830c3292dde5cc12d
 Job nx-persistent/nx-postgresql-search-init:
   spec.template.spec.containers[search-init].env[PGSSLMODE]:
     other:

@@ -7,9 +7,7 @@ import { request, status } from "./commands.ts";
 import type { Config, CurrentLogin, Login } from "./config.ts";
 import { Coordinator } from "./coordinator.ts";
 import { explain, logTrace } from "./errors.ts";
-import { serveKeys } from "./keys.ts";
 import { commands, metricsOf } from "./report.ts";
-import { Worker } from "./work.ts";
 
 const { CONFIG = "", CREDENTIALS = "", KEYS: keys = "" } = process.env;
 const config = JSON.parse(readFileSync(CONFIG, "utf8")) as Config;
@@ -29,14 +27,17 @@ const print = (line: string) => console.log(printable(line.replace(/[\r\n]/g, " 
 /** Exits once standard output is flushed. */
 const exit = (code: number) => process.stdout.write("", () => process.exit(code));
 
+/** Each role loads only its own libraries. A command shares the worker's CPU, and `npm run status` does not wait long for it. */
 async function main(word = "", argument = ""): Promise<number | undefined> {
   if (word === "keys") {
+    const { serveKeys } = await import("./keys.ts");
     serveKeys(keys, config, () => secret("typesense/key"));
     return undefined;
   }
   if (word === "work") {
     // By default the heap grows up to fourfold before the pages that have been written are freed.
     setFlagsFromString("--heap-growing-percent=50");
+    const { Worker } = await import("./work.ts");
     const worker = new Worker({ config, postgresql: logins.postgresql(), kafka: logins.kafka(), keys, logLine: print });
     createServer((_, response) => {
       response

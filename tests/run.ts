@@ -48,8 +48,9 @@ They need only Node. A tier that this machine cannot run fails.
   unit         unit tests and golden files. Needs only Node. Its halves are unit-quick and unit-slow
   linters      shellcheck, ruff, mypy, actionlint, promtool: from PATH, or downloaded on Debian as root
   integration  scripts and clients against real servers. Needs Debian and root
-  e2e          the suites, each on a new embedded cluster. Needs Debian and root. A NAME is a suite, a part of a file
-               name in tests/e2e, or "policies"; after "production", a part of a file name in tests/e2e/production
+  e2e          the suites, each on a new embedded cluster, except debezium-versions. Needs Debian and root. A NAME is a
+               suite, a part of a file name in tests/e2e, or "policies"; after "production", a part of a file name in
+               tests/e2e/production
 
   --context    deploy into this context of your kubeconfig with the default images, use every store, and remove all
                of it again. Needs kubectl, and a cluster without the layer's namespaces

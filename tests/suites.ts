@@ -1,11 +1,25 @@
-/** The end-to-end suites. Each gets a new cluster and needs no other suite. Aim at half an hour on two cores. */
+/** The end-to-end suites. Each starts its own cluster or servers, and needs no other suite. Aim at half an hour on two cores. */
 import { localSuites } from "./suites/local.ts";
 import { productionSuites } from "./suites/production.ts";
-import type { Suite } from "./suites/suite.ts";
+import { connectorFolders, connectorTests, type Suite } from "./suites/suite.ts";
 
-export { policyTests, type Suite } from "./suites/suite.ts";
+export { connectorFolders, connectorTests, policyTests, type Suite } from "./suites/suite.ts";
 
-export const suites = [...localSuites, ...productionSuites];
+const debeziumVersions: Suite = {
+  name: "debezium-versions",
+  files: [connectorTests],
+  covers: [
+    ...connectorFolders,
+    "components/settings/debezium.ts",
+    "components/stores/debezium",
+    "components/stores/kafka/statefulset",
+    "components/stores/kafka/strimzi/users.ts",
+    "docs/examples/copy.mjs",
+    "tools/local/images/debezium.ts",
+  ],
+};
+
+export const suites = [...localSuites, ...productionSuites, debeziumVersions];
 
 /** What every change must pass in production's shape. Other suites have the same files, so it runs only if it is named. */
 export const productionGate: Suite = {

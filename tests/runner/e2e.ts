@@ -17,6 +17,7 @@ import { eventually } from "../support/eventually.ts";
 import type { Suite } from "../suites.ts";
 import { allSchemas, setAll } from "../suites/settings.ts";
 import { difference, type HostState, hostState, packetFilterRules, processesOf } from "./host.ts";
+import { connectorStep } from "./integration.ts";
 import { clusterProblems } from "./machine.ts";
 import { filesStep, plainEnvironment, pulumiStep, writeSession } from "./on-stack.ts";
 import { type Outcome, passed, type Perform, run, verdict } from "./step.ts";
@@ -34,6 +35,7 @@ export interface SuiteOptions {
 
 /** Creates a cluster, runs the suite's files on it, removes it, and verifies that nothing remains. */
 export async function runSuite(suite: Suite, { report, keep, only }: SuiteOptions, perform: Perform): Promise<void> {
+  if (suite.stack === undefined) return void (await perform(connectorStep(checkout, `${suite.name}: tests`, only)));
   const target = { name: states[suite.stack], stack: suite.stack };
   const { nodes = 1 } = suite;
   const cluster = clusterOptions(target.name, report);

@@ -6,10 +6,11 @@ import { delimiter, join } from "node:path";
 import { cached } from "../../tools/local/artifacts/cache.ts";
 import { unpack } from "../../tools/local/artifacts/debian.ts";
 import { redisPrograms } from "../integration/scripts/redis-programs.ts";
+import { connectorFolders } from "../suites.ts";
 import { rcloneFolder, s3Server } from "../support/servers/store-programs.ts";
 import { runJest } from "./jest.ts";
 import { inPidNamespace, serverProblems } from "./machine.ts";
-import type { Step } from "./step.ts";
+import { failed, type Step } from "./step.ts";
 
 /** The oldest Debian release that the tests run on; its programs also run on later ones. */
 const debian = { suite: "bookworm", packages: ["busybox"] } as const;
@@ -17,19 +18,32 @@ const debian = { suite: "bookworm", packages: ["busybox"] } as const;
 /** Tests of the scripts whose images are based on Alpine. PostgreSQL's tests run in the root file system of its image. */
 const onAlpine = "tests/integration/scripts/(kafka|object-store|redis|userlist)";
 
-export function integrationSteps(checkout: string, cacheDir: string): readonly Step[] {
+// As the namespace's first process, the shell reaps the children of killed servers.
+const wrapper = [...inPidNamespace, "/bin/sh", "-c", '"$@"; exit', "init"];
+// These tests wait for servers for much of their time, so more of them run at once than there are cores.
+const pace = [`--maxWorkers=${availableParallelism() + 2}`, "--testSequencer=./tests/longest-first.mjs"];
+const jest = { config: "tests/jest.config.mjs", wrapper };
+
+/** The tests with the real Debezium, which the tier leaves to their suite. */
+export const connectorStep = (cwd: string, name: string, only?: string): Step => ({
+  name,
+  problems: serverProblems(),
+  run: async (log) => {
+    const outcome = await runJest({ ...jest, cwd, log, only, args: [...pace, ...connectorFolders] });
+    return only !== undefined && outcome.passed + outcome.failed === 0
+      ? failed(`no test has "${only}" in its name`)
+      : outcome;
+  },
+});
+
+export function integrationSteps(cwd: string, cacheDir: string): readonly Step[] {
   const problems = serverProblems();
-  // As the namespace's first process, the shell reaps the children of killed servers.
-  const wrapper = [...inPidNamespace, "/bin/sh", "-c", '"$@"; exit', "init"];
-  const jest = { cwd: checkout, config: "tests/jest.config.mjs", wrapper };
-  // These tests wait for servers for much of their time, so more of them run at once than there are cores.
-  const pace = [`--maxWorkers=${availableParallelism() + 2}`, "--testSequencer=./tests/longest-first.mjs"];
+  const elsewhere = `--testPathIgnorePatterns=${[onAlpine, ...connectorFolders].join("|")}`;
   return [
     {
       name: "integration tests",
       problems,
-      run: (log) =>
-        runJest({ ...jest, log, args: [...pace, "tests/integration/", `--testPathIgnorePatterns=${onAlpine}`] }),
+      run: (log) => runJest({ ...jest, cwd, log, args: [...pace, "tests/integration/", elsewhere] }),
     },
     {
       name: "integration tests under BusyBox",
@@ -38,7 +52,7 @@ export function integrationSteps(checkout: string, cacheDir: string): readonly S
         // Built first: the builds need the machine's own tools, which BusyBox would hide from the tests.
         await Promise.all([redisPrograms(), rcloneFolder(), s3Server()]);
         const path = (await applets(cacheDir, log)) + delimiter + (process.env["PATH"] ?? "");
-        return runJest({ ...jest, log, args: [...pace, onAlpine], wrapper: [...wrapper, "env", `PATH=${path}`] });
+        return runJest({ ...jest, cwd, log, args: [...pace, onAlpine], wrapper: [...wrapper, "env", `PATH=${path}`] });
       },
     },
   ];

@@ -11,6 +11,7 @@ import type { Part } from "./results.ts";
 const variations = [
   "BANA_FAULT_SCHEDULE",
   "BANA_FAULT_SEEDS",
+  "BANA_HISTORIES",
   "BANA_TYPESENSE_SERVER",
   "BANA_UPGRADE_FROM",
   "UPDATE_GOLDEN",

@@ -23,7 +23,7 @@ export const minutesOf = (suite: Suite, passes: ReadonlyMap<string, Pass>): numb
 /** A changed test has not passed yet, so a suite also depends on its own files and its stack's file. */
 const pathsOf = ({ covers, files, stack }: Suite): string[] => [
   ...covers,
-  `tests/stacks/Pulumi.${stack}.yaml`,
+  ...(stack === undefined ? [] : [`tests/stacks/Pulumi.${stack}.yaml`]),
   ...files.map((file) => (file === policyTests ? "policies/tests/e2e" : `tests/e2e/${file}.test.ts`)),
 ];
 

@@ -3,7 +3,8 @@ import type { SettingValues } from "./settings.ts";
 export interface Suite {
   /** For `npm test -- e2e NAME`. It is no part of a file's name, since such a word selects files. */
   readonly name: string;
-  readonly stack: "local" | "local-production";
+  /** The stack of its cluster. Only the suite of {@link connectorTests} has none. */
+  readonly stack?: "local" | "local-production";
   /** An estimate of its duration on two cores, until a pass is recorded. */
   readonly minutes?: number;
   /** As `npm start -- --nodes`. @default 1 */
@@ -24,6 +25,13 @@ export interface Suite {
 
 /** Stands for all files of `policies/tests/e2e/`, which have their own jest configuration. */
 export const policyTests = "policies";
+
+/**
+ * Stands for the files of {@link connectorFolders}, which run the real Debezium without a cluster. They take a third of the time of all
+ * integration tests, so they form a suite, which runs when a change concerns it.
+ */
+export const connectorTests = "connectors";
+export const connectorFolders = ["tests/integration/values", "tests/integration/fencing"];
 
 export const ofClients = [
   "components/layer/clients.ts",

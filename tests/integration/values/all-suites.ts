@@ -1,6 +1,6 @@
 /**
  * The values in change events, with the real connector. The tests of a version share one worker and one database. Each version has a file,
- * because jest starts small files last, and a single one would then run alone for ten minutes.
+ * so that both run at the same time.
  */
 import { afterAll, afterEach, beforeAll, describe } from "@jest/globals";
 import type { Image } from "../../../tools/local/images/image.ts";

@@ -3,14 +3,14 @@ import { join } from "node:path";
 import { checkout } from "../../../tools/launcher/versions.ts";
 import { readPasses } from "../../runner/passes.ts";
 import { minutesOf } from "../../runner/stale.ts";
-import { policyTests, releaseGate, suites } from "../../suites.ts";
+import { connectorTests, policyTests, releaseGate, suites } from "../../suites.ts";
 
 const listed = suites.flatMap(({ files }) => files);
 
 test("every end-to-end file is in exactly one suite", () => {
   const found = readdirSync(join(checkout, "tests/e2e"), { recursive: true, encoding: "utf8" });
   const files = found.flatMap((file) => /^(.*)\.test\.ts$/.exec(file)?.[1] ?? []);
-  expect(listed.toSorted()).toEqual([...files, policyTests].sort());
+  expect(listed.toSorted()).toEqual([...files, policyTests, connectorTests].sort());
 });
 
 test("no suite has a name that selects files", () => {

@@ -48,7 +48,7 @@ They need only Node. A tier that this machine cannot run fails.
   unit         unit tests and golden files. Needs only Node. Its halves are unit-quick and unit-slow
   linters      shellcheck, ruff, mypy, actionlint, promtool: from PATH, or downloaded on Debian as root
   integration  scripts and clients against real servers. Needs Debian and root
-  e2e          the suites, each on a new embedded cluster, except debezium-versions. Needs Debian and root. A NAME is a
+  e2e          the suites. Each but debezium-versions gets a new embedded cluster. Needs Debian and root. A NAME is a
                suite, a part of a file name in tests/e2e, or "policies"; after "production", a part of a file name in
                tests/e2e/production
 
@@ -108,7 +108,7 @@ async function main(args: readonly string[]): Promise<number> {
   const newRecorder = () => new Recorder({ root: checkout, env: process.env, print });
   const suiteParts = (recorder: Recorder) =>
     choice.suites.map((suite): Part => {
-      const options = { report, only, keep: keep && suite === choice.suites.at(-1) };
+      const options = { report, only, keep: keep && suite === choice.suites.findLast((each) => "stack" in each) };
       const run = recorder.recording(suite, options, (perform) => runSuite(suite, options, perform));
       return { words: ["e2e", suite.name], run };
     });

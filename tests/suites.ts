@@ -10,12 +10,18 @@ const debeziumVersions: Suite = {
   files: [connectorTests],
   covers: [
     ...connectorFolders,
+    ...["brokers", "connect-worker", "container", "debezium-pod"].map((file) => `tests/integration/scripts/${file}.ts`),
+    "tests/integration/capture/held-commit.ts",
+    "tests/integration/search/servers.ts",
+    "components/contract/topics.ts",
     "components/settings/debezium.ts",
     "components/stores/debezium",
     "components/stores/kafka/statefulset",
     "components/stores/kafka/strimzi/users.ts",
+    "components/stores/kafka/user.ts",
     "docs/examples/copy.mjs",
-    "tools/local/images/debezium.ts",
+    "docs/examples/uncommitted.mjs",
+    "tools/local/images",
   ],
 };
 
@@ -35,6 +41,8 @@ const namesOfReleaseGate = [
   ...["install", "failover", "recovery", "chaos", "nodes", "planned", "move", "release"].map(
     (name) => `production-${name}`,
   ),
+  // The shortest suite that requires TLS.
+  "production-develop",
 ];
 
 /** What a release must pass, in at most four hours. The other suites take turns: `npm test -- stale`. */

@@ -1,6 +1,6 @@
 /** What the words after `npm test --` select. */
 import { UsageError } from "../../tools/launcher/terminal/usage-error.ts";
-import { policyTests, productionGate, runnableSuites, type Suite, suites } from "../suites.ts";
+import { connectorTests, policyTests, productionGate, runnableSuites, type Suite, suites } from "../suites.ts";
 
 export const tiers = ["lint", "unit-quick", "unit-slow", "linters", "integration", "e2e"] as const;
 export type Tier = (typeof tiers)[number];
@@ -72,7 +72,9 @@ function suitesOf(words: readonly string[]): readonly Suite[] {
   const parts = words.filter(
     (word) => word !== production && ![...suites, productionGate].some(({ name }) => name === word),
   );
-  const candidates = suites.flatMap(({ files }) => files).filter((file) => file.includes("/") === inProduction);
+  const candidates = suites
+    .flatMap(({ files }) => files)
+    .filter((file) => file !== connectorTests && file.includes("/") === inProduction);
   const matches = (part: string) => (file: string) =>
     file === policyTests
       ? part === policyTests

@@ -128,7 +128,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-services",
-    minutes: 22,
     stack: "local",
     startsEmpty: true,
     files: ["bana-services"],

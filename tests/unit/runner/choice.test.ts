@@ -66,6 +66,7 @@ test("parts of file names select files, each in its suite", () => {
   });
   expect(selected("e2e", "/redis.test")).toEqual({ core: ["redis"] });
   expect(selected("e2e", "tests/e2e/redis.test.ts")).toEqual({ core: ["redis"] });
+  expect(selected("e2e", "connect")).not.toHaveProperty("debezium-versions");
   expect(selected("e2e", "policies")).toEqual({ "policy-pack": ["policies"] });
   expect(selected("e2e", "ci")).toEqual({ "local-clients": ["ci", "recipes"] });
 });

@@ -182,7 +182,9 @@ test("a truncate, and rows deleted while the slot was lost, leave no old documen
   await isEqual();
   await loseSlot("delete from sale.products where id % 2 = 0");
   await isEqual();
-  await eventually(async () => (await sql("select count(*) from debezium.request")) === "0", patience);
+  // The search can be right again before Debezium's next heartbeat has recorded the gap, which later tests must not find open.
+  const isResent = "select exists (select from debezium.lost_slot) and not exists (select from debezium.request)";
+  await eventually(async () => (await sql(isResent)) === "t", patience);
   await sql("delete from debezium.lost_slot");
 });
 

@@ -77,7 +77,6 @@ export const localSuites: readonly Suite[] = [
   },
   {
     name: "local-search",
-    minutes: 17,
     stack: "local",
     files: ["search", "status", "monitoring", "runbook"],
     covers: [

@@ -8,9 +8,9 @@ import { unpack } from "../../tools/local/artifacts/debian.ts";
 import { redisPrograms } from "../integration/scripts/redis-programs.ts";
 import { connectorFolders } from "../suites.ts";
 import { rcloneFolder, s3Server } from "../support/servers/store-programs.ts";
-import { runJest } from "./jest.ts";
+import { runJest, unlessEmpty } from "./jest.ts";
 import { inPidNamespace, serverProblems } from "./machine.ts";
-import { failed, type Step } from "./step.ts";
+import type { Step } from "./step.ts";
 
 /** The oldest Debian release that the tests run on; its programs also run on later ones. */
 const debian = { suite: "bookworm", packages: ["busybox"] } as const;
@@ -30,9 +30,7 @@ export const connectorStep = (cwd: string, name: string, only?: string): Step =>
   problems: serverProblems(),
   run: async (log) => {
     const outcome = await runJest({ ...jest, cwd, log, only, args: [...pace, ...connectorFolders] });
-    return only !== undefined && outcome.passed + outcome.failed === 0
-      ? failed(`no test has "${only}" in its name`)
-      : outcome;
+    return unlessEmpty(outcome, connectorFolders, only);
   },
 });
 

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
-import { type Duration, type Outcome, type RunOptions, run, tail } from "./step.ts";
+import { type Duration, failed, type Outcome, type RunOptions, run, tail } from "./step.ts";
 
 /** The fields of jest's `--json` report that are used here. */
 interface JestReport {
@@ -54,6 +54,12 @@ export async function runJest(options: JestOptions): Promise<Outcome> {
   return outcomeOf(JSON.parse(readFileSync(file, "utf8")) as JestReport, code, options);
 }
 
+/** Fails the outcome of these files if `only` has selected none of their tests. */
+export const unlessEmpty = (outcome: Outcome, files: readonly string[], only?: string): Outcome =>
+  only !== undefined && outcome.passed + outcome.failed === 0
+    ? failed(`no test in ${files.join(", ")} has "${only}" in its name`)
+    : outcome;
+
 const escaped = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&");
 
 function outcomeOf(report: JestReport, code: number, { cwd, echo, only }: JestOptions): Outcome {
@@ -62,13 +68,13 @@ function outcomeOf(report: JestReport, code: number, { cwd, echo, only }: JestOp
   const skipped = only === undefined ? skippedTests(report) : [];
   const allowed = skipped.filter((name) => mayBeSkipped.test(name));
   const needless = skipped.filter((name) => !mayBeSkipped.test(name));
-  const failed = report.numFailedTests + report.numRuntimeErrorTestSuites;
+  const failures = report.numFailedTests + report.numRuntimeErrorTestSuites;
   const problems = needless.map((name) => `skipped, which only tests that need BANA_CRDS may be: ${name}`);
   // jest also fails without a failed test, for example if it finds no test file
-  if (failed === 0 && code !== 0) problems.push(`jest exited with code ${code}`);
+  if (failures === 0 && code !== 0) problems.push(`jest exited with code ${code}`);
   return {
     passed: report.numPassedTests,
-    failed: failed + problems.length,
+    failed: failures + problems.length,
     skipped: allowed.length,
     shown: [...(echo === true ? [] : messages), ...problems, ...allowed.map((name) => `skipped: ${name}`)],
     failures: [...report.testResults.flatMap((file) => failuresOf(file, cwd)), ...problems],

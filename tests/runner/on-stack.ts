@@ -7,8 +7,8 @@ import { project } from "../../tools/launcher/pulumi/stack-files.ts";
 import { checkout, projectDirectory } from "../../tools/launcher/versions.ts";
 import { type Session, sessionVariable } from "../e2e/support/session.ts";
 import { policyTests } from "../suites.ts";
-import { runJest } from "./jest.ts";
-import { failed, type Outcome, run, type Step, sumOf, verdict } from "./step.ts";
+import { runJest, unlessEmpty } from "./jest.ts";
+import { type Outcome, run, type Step, sumOf, verdict } from "./step.ts";
 
 /** Variables that only say where the stack is, as those of a user's shell do, and keep Pulumi off the internet. */
 const ofUsers = /^PULUMI_(BACKEND_URL|CONFIG_PASSPHRASE_FILE|HOME|OPTION_CONFIG_FILE|SKIP_UPDATE_CHECK|STACK)$/;
@@ -87,10 +87,7 @@ export function filesStep(name: string, environment: Environment, files: readonl
         const outcome = await runJest({ ...selectionOf(file), cwd: checkout, log: own, only, echo: true });
         outcomes.push(outcome.failed === 0 ? outcome : { ...outcome, shown: [...outcome.shown, `log: ${own}`] });
       }
-      const sum = sumOf(outcomes);
-      return only !== undefined && sum.passed + sum.failed === 0
-        ? failed(`no test in ${files.join(", ")} has "${only}" in its name`)
-        : sum;
+      return unlessEmpty(sumOf(outcomes), files, only);
     },
   };
 }

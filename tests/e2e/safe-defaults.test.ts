@@ -6,7 +6,7 @@ import { succeed } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import { blocksOf } from "../support/page.ts";
 import { debezium, isCapturing } from "./support/cdc.ts";
-import { apply, kubectl, list, readyPod } from "./support/kubernetes.ts";
+import { apply, get, kubectl, list, type Pod, readyPod } from "./support/kubernetes.ts";
 import { launch, tryLaunch } from "./support/launcher.ts";
 import { loseVolumesByForce } from "./support/lost-volumes.ts";
 import { bringBack, kill, noticedAsLost, workers } from "./support/nodes/nodes.ts";
@@ -96,8 +96,9 @@ test("Debezium's only worker stays on a lost node until the command that status 
 test("a primary that has lost its volume with the replica's serves no empty database, until its owner says so", async () => {
   await sql(primary, "create table sale.lost (id int primary key)");
   await loseVolumesByForce(primary, replica);
-  const log = () => kubectl(["logs", primary.name, `--namespace=${primary.namespace}`, "--container=init-primary"]);
-  await eventually(async () => expect(await log()).toContain("the data layer has had a database"), patience);
+  // The log has the refusal some seconds before the kubelet puts it into the pod's status, which is what the command reads.
+  const reported = async () => JSON.stringify((await get<Pod>("pod", primary)).status);
+  await eventually(async () => expect(await reported()).toContain("the data layer has had a database"), patience);
   await expect(launch(["status"], { timeout: 180 })).rejects.toThrow("the data layer has had a database");
 
   await paste(blocksOf("docs/lost-volumes.md", "When both PostgreSQL volumes are lost", "sh")[0] ?? "");

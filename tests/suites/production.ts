@@ -299,6 +299,10 @@ export const productionSuites: readonly Suite[] = [
       ...forWriters,
       ...forGenerations,
       "postgresql.maxConnections": 150,
+      // Busy cores are shared by request. Beside Kafka's 800m, a primary with the usual 60m fails its probes and its logins.
+      "postgresql.primary.requests.cpu": "300m",
+      "pgbouncer.resources.requests.cpu": "30m",
+      "redis.resources.requests.cpu": "40m",
     },
     needs: "BANA_STRIMZI",
     files: production("kafka-operator"),

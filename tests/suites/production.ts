@@ -289,7 +289,6 @@ export const productionSuites: readonly Suite[] = [
   },
   {
     name: "production-strimzi",
-    minutes: 90,
     stack: "local-production",
     nodes: 3,
     startsEmpty: true,

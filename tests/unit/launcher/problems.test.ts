@@ -200,10 +200,10 @@ test.each([
   expect(problems.map(({ severity, details }) => `${severity} ${details[0] as string}`)).toEqual(expected);
 });
 
-test("a search worker that is too slow is reported with the time limit", async () => {
-  const killedKubectl = { program: "sh", cluster: ["-c", "kill -KILL $$"], env: process.env };
-  expect(await askWorker(killedKubectl)).toEqual({
-    text: "failing    no worker answers: the time limit of 30 s has passed",
-    isWell: false,
-  });
+test.each([
+  ["kill -KILL $$", "the time limit of 30 s has passed"],
+  ["exit 3", "kubectl exited with code 3"],
+])("the report says why no search worker answers if kubectl ends silently by `%s`", async (script, reason) => {
+  const kubectl = { program: "sh", cluster: ["-c", script], env: process.env };
+  expect(await askWorker(kubectl)).toEqual({ text: `failing    no worker answers: ${reason}`, isWell: false });
 });

@@ -1,3 +1,4 @@
+import { constants } from "node:os";
 import { workerCommand, workers } from "../../../components/stores/search/pods.ts";
 import { searchWorkers } from "../../../components/stores/search/endpoint.ts";
 import { commands } from "../../../components/stores/search/worker/report.ts";
@@ -59,7 +60,9 @@ export async function askWorker(
     env,
     timeoutMs: TIMEOUT_MS,
   });
-  const reason = stderr.trim().split("\n")[0] || `the time limit of ${TIMEOUT_MS / 1000} s has passed`;
+  const wasKilled = code === 128 + constants.signals.SIGKILL;
+  const end = wasKilled ? `the time limit of ${TIMEOUT_MS / 1000} s has passed` : `kubectl exited with code ${code}`;
+  const reason = stderr.trim().split("\n")[0] || end;
   const text = stdout.trimEnd() || `failing    no worker answers: ${reason}`;
   return { text, isWell: code === 0 };
 }

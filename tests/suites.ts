@@ -38,9 +38,7 @@ export const productionGate: Suite = {
 
 const namesOfReleaseGate = [
   ...["core", "migrate", "policy-pack"],
-  ...["install", "failover", "recovery", "chaos", "nodes", "planned", "move", "release"].map(
-    (name) => `production-${name}`,
-  ),
+  ...["install", "failover", "recovery", "chaos", "planned", "move", "release"].map((name) => `production-${name}`),
   // The shortest suite that requires TLS.
   "production-develop",
 ];

@@ -38,8 +38,8 @@ test("covered paths are written as git prints them, or no change would match the
   expect(suites.flatMap(({ covers }) => covers).filter((path) => /^\.?\/|\/$/.test(path))).toEqual([]);
 });
 
-test("the gate of a release has its twelve suites, which need no variable and fit into four hours", () => {
-  expect(releaseGate.filter(({ needs }) => needs === undefined)).toHaveLength(12);
+test("the gate of a release has its eleven suites, which need no variable and fit into four hours", () => {
+  expect(releaseGate.filter(({ needs }) => needs === undefined)).toHaveLength(11);
   const passes = readPasses(checkout);
   expect(releaseGate.reduce((sum, suite) => sum + minutesOf(suite, passes), 0)).toBeLessThanOrEqual(240);
 });

@@ -201,8 +201,8 @@ test.each([
 });
 
 test.each([
-  ["kill -KILL $$", "the time limit of 30 s has passed"],
-  ["exit 3", "kubectl exited with code 3"],
+  ["kill -KILL $$", "no answer in 30 s"],
+  ["exit 3", "exit code 3"],
 ])("the report says why no search worker answers if kubectl ends silently by `%s`", async (script, reason) => {
   const kubectl = { program: "sh", cluster: ["-c", script], env: process.env };
   expect(await askWorker(kubectl)).toEqual({ text: `failing    no worker answers: ${reason}`, isWell: false });

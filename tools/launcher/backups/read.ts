@@ -8,6 +8,7 @@ import { namespace } from "../../../components/stores/postgresql/cloudnative-pg/
 import type { Kubectl } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { storedBackups } from "../restore/stored.ts";
+import { TIMEOUT_MS, whySilent } from "../status/store-checks.ts";
 import {
   jobStores,
   leftNames,
@@ -18,8 +19,6 @@ import {
   type PodObject,
 } from "./jobs.ts";
 import type { Archiver, BackupObject, ClusterObject, ObjectStoreObject, PostgresqlBackups } from "./objects.ts";
-
-const TIMEOUT_MS = 30_000;
 
 const api = "postgresql.cnpg.io/v1";
 const kinds = {
@@ -76,7 +75,7 @@ async function readArchiver(kubectl: Kubectl, pod: string): Promise<Archiver | s
     inPrimary(kubectl, pod, ["sh", "-c", fileText("last-commit.sh")]),
   ]);
   if (archiver.code !== 0) {
-    return archiver.stderr.trim().split("\n").at(0) || `no answer in ${TIMEOUT_MS / 1000} s`;
+    return archiver.stderr.trim().split("\n").at(0) || whySilent(archiver.code);
   }
   const lastCommit = commit.code === 0 ? commit.stdout.trim() : "";
   return { ...(JSON.parse(archiver.stdout) as Archiver), ...(lastCommit !== "" && { lastCommit }) };

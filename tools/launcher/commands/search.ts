@@ -1,4 +1,3 @@
-import { constants } from "node:os";
 import { workerCommand, workers } from "../../../components/stores/search/pods.ts";
 import { searchWorkers } from "../../../components/stores/search/endpoint.ts";
 import { commands } from "../../../components/stores/search/worker/report.ts";
@@ -6,7 +5,7 @@ import type { Kubectl } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { commandsFor, type Target } from "../pulumi/target.ts";
 import type { SearchAnswer } from "../status/search-report.ts";
-import { TIMEOUT_MS } from "../status/store-checks.ts";
+import { TIMEOUT_MS, whySilent } from "../status/store-checks.ts";
 import { passThrough } from "../terminal/pass-through.ts";
 import { print } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";
@@ -60,9 +59,7 @@ export async function askWorker(
     env,
     timeoutMs: TIMEOUT_MS,
   });
-  const wasKilled = code === 128 + constants.signals.SIGKILL;
-  const end = wasKilled ? `the time limit of ${TIMEOUT_MS / 1000} s has passed` : `kubectl exited with code ${code}`;
-  const reason = stderr.trim().split("\n")[0] || end;
+  const reason = stderr.trim().split("\n")[0] || whySilent(code);
   const text = stdout.trimEnd() || `failing    no worker answers: ${reason}`;
   return { text, isWell: code === 0 };
 }

@@ -1,3 +1,4 @@
+import { constants } from "node:os";
 import type { Check, Connection } from "../../../components/contract/connection.ts";
 import { failsCheck, levels, problemLine } from "../../../components/contract/problems/index.ts";
 import { run } from "../programs.ts";
@@ -5,6 +6,10 @@ import type { Kubectl } from "../cluster/kubectl.ts";
 import { partsOf } from "./messages.ts";
 
 export const TIMEOUT_MS = 30_000;
+
+/** The reason to give for a command that has failed without a word. The time limit ends a command with SIGKILL. */
+export const whySilent = (code: number): string =>
+  code === 128 + constants.signals.SIGKILL ? `no answer in ${TIMEOUT_MS / 1000} s` : `exit code ${code}`;
 
 type ChoosePod = (namespace: string, target: string) => Promise<string>;
 
@@ -53,7 +58,7 @@ async function problemsIn(kubectl: Kubectl, check: PlacedCheck): Promise<string[
   if (lines.map(levelOf).some(failsCheck)) return lines;
   // kubectl's own last line only repeats the exit code.
   const errors = nonEmptyLines(stderr).filter((line) => !line.startsWith("command terminated with exit code"));
-  const reason = errors.at(-1) ?? `no answer in ${TIMEOUT_MS / 1000} s`;
+  const reason = errors.at(-1) ?? whySilent(code);
   return [problemLine("failure", "check-failed", `its check failed: ${reason}`), ...lines];
 }
 

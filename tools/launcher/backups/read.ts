@@ -5,10 +5,9 @@ import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
 import { psql } from "../../../components/contract/psql.ts";
 import { isHibernated } from "../../../components/stores/postgresql/cloudnative-pg/clusters.ts";
 import { namespace } from "../../../components/stores/postgresql/cloudnative-pg/names.ts";
-import type { Kubectl } from "../cluster/kubectl.ts";
+import { type Kubectl, TIMEOUT_MS, whySilent } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { storedBackups } from "../restore/stored.ts";
-import { TIMEOUT_MS, whySilent } from "../status/store-checks.ts";
 import {
   jobStores,
   leftNames,

@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { constants } from "node:os";
 import { createInterface } from "node:readline";
 import type { Connection } from "../../../components/contract/connection.ts";
 import { outputOf } from "../programs.ts";
@@ -10,6 +11,13 @@ export interface Kubectl {
   readonly cluster: readonly string[];
   readonly env: NodeJS.ProcessEnv;
 }
+
+/** The time limit of a check that runs in a pod. */
+export const TIMEOUT_MS = 30_000;
+
+/** The reason to give for a command that has failed without a word. The time limit ends a command with SIGKILL. */
+export const whySilent = (code: number): string =>
+  code === 128 + constants.signals.SIGKILL ? `no answer in ${TIMEOUT_MS / 1000} s` : `exit code ${code}`;
 
 /** A local port that kubectl forwards to a Service. */
 export interface PortForward {

@@ -1,11 +1,10 @@
 import { workerCommand, workers } from "../../../components/stores/search/pods.ts";
 import { searchWorkers } from "../../../components/stores/search/endpoint.ts";
 import { commands } from "../../../components/stores/search/worker/report.ts";
-import type { Kubectl } from "../cluster/kubectl.ts";
+import { type Kubectl, TIMEOUT_MS, whySilent } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { commandsFor, type Target } from "../pulumi/target.ts";
 import type { SearchAnswer } from "../status/search-report.ts";
-import { TIMEOUT_MS, whySilent } from "../status/store-checks.ts";
 import { passThrough } from "../terminal/pass-through.ts";
 import { print } from "../terminal/print.ts";
 import { UsageError } from "../terminal/usage-error.ts";

@@ -1,15 +1,8 @@
-import { constants } from "node:os";
 import type { Check, Connection } from "../../../components/contract/connection.ts";
 import { failsCheck, levels, problemLine } from "../../../components/contract/problems/index.ts";
 import { run } from "../programs.ts";
-import type { Kubectl } from "../cluster/kubectl.ts";
+import { type Kubectl, TIMEOUT_MS, whySilent } from "../cluster/kubectl.ts";
 import { partsOf } from "./messages.ts";
-
-export const TIMEOUT_MS = 30_000;
-
-/** The reason to give for a command that has failed without a word. The time limit ends a command with SIGKILL. */
-export const whySilent = (code: number): string =>
-  code === 128 + constants.signals.SIGKILL ? `no answer in ${TIMEOUT_MS / 1000} s` : `exit code ${code}`;
 
 type ChoosePod = (namespace: string, target: string) => Promise<string>;
 

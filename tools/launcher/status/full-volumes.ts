@@ -2,10 +2,10 @@
 import type { V1PersistentVolumeClaim, V1Pod } from "@kubernetes/client-node";
 import type { ClusterApi } from "../../../components/kubernetes/client/api.ts";
 import { parseQuantity, roughSize } from "../../../components/settings/quantity.ts";
-import type { Kubectl } from "../cluster/kubectl.ts";
+import { type Kubectl, TIMEOUT_MS } from "../cluster/kubectl.ts";
 import { run } from "../programs.ts";
 import { failedCheck, failure, type Problem, type Report } from "./report.ts";
-import { execIn, TIMEOUT_MS } from "./store-checks.ts";
+import { execIn } from "./store-checks.ts";
 
 /** A volume counts as full when less than this share of it is free. */
 const leastFree = 0.1;
